@@ -15,6 +15,7 @@ from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, ServiceError, Unauthenticated
 from common.http.waiting import PROVIDER_SLOTS
 from hydration.shapes import Json
+from web.identities import find_identity
 from web.pages.decorators import View, page
 from web.pages.errors import errors_by_field
 from web.pages.redirects import redirect_within_site
@@ -75,13 +76,6 @@ def begin(request: Request) -> HttpResponse:
 
 @_sso_page
 def callback(request: Request) -> HttpResponse:
-    response = _return_from_provider(request)
-    # After an error, too, so that a provider which refuses to ask again locks nobody out.
-    response.delete_cookie(LOGGED_OUT_COOKIE)
-    return response
-
-
-def _return_from_provider(request: Request) -> HttpResponse:
     secret = read_step_secret(request)
     intent = (accounts.read_sso_intent(secret) if secret else {}) or recall_intent(request)
     finish = accounts.repeat_sso if request.visitor else accounts.finish_sso
@@ -94,15 +88,24 @@ def _return_from_provider(request: Request) -> HttpResponse:
             name = request.visitor.username
             messages.info(request, f"That page has expired. You are still logged in as @{name}.")
             return redirect_within_site(request, intent.get("next"), "/home")
-        return _start_over(request, error.message, intent)
+        response = _start_over(request, error.message, intent)
+        # A provider that refuses to ask again must lock nobody out. But if the person has only
+        # cancelled, their next try must not enter the previous user's account.
+        if query["error"] not in ("", "access_denied"):
+            response.delete_cookie(LOGGED_OUT_COOKIE)
+        return response
     except Forbidden as error:
         return _start_over(request, error.message, intent | {"left": "1"})
     except Unauthenticated:
         if not request.visitor:
             raise
         return _retry_without_session(request)
-    if outcome:
-        return proceed(request, outcome, intent)
+    response = proceed(request, outcome, intent) if outcome else _finish_renewal(request, intent)
+    response.delete_cookie(LOGGED_OUT_COOKIE)
+    return response
+
+
+def _finish_renewal(request: Request, intent: Intent) -> HttpResponse:
     if "next" not in intent:
         messages.success(request, "Your log-in is renewed.")
     return redirect_within_site(request, intent.get("next"), "/home")
@@ -138,6 +141,9 @@ def choose_account(request: Request) -> HttpResponse:
 @_sso_page
 def link_by_mail(request: Request) -> HttpResponse:
     """Serves the mailed link. A GET only asks, because mail scanners open links automatically."""
+    if request.visitor and request.method != "POST" and find_identity().get("is_linked"):
+        messages.info(request, f"@{request.visitor.username} is linked already.")
+        return redirect("/home")
     secret, link = (
         read_step_secret(request),
         request.POST.get("link") or request.GET.get("link", ""),

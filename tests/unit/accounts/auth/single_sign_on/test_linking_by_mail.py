@@ -61,6 +61,7 @@ def test_the_mailed_link_finishes_the_login_and_keeps_its_destination(
     assert browser.post(LINK_PAGE, form)["Location"] == "/bookmarks"
     assert is_signed_in(browser)
     assert Identity.objects.get().subject == "dora-1"
+    assert "linked already" in browser.get(LINK_PAGE, form, follow=True).text
 
 
 def test_the_link_works_only_in_the_browser_that_gave_the_password(

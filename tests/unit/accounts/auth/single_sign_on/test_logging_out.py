@@ -75,6 +75,19 @@ def test_a_provider_that_refuses_the_question_locks_nobody_out(
     provider: SmallProvider, dora: Client
 ) -> None:
     dora.post("/logout")
-    assert "prompt=login" in dora.get("/login/sso")["Location"]
-    dora.get("/login/sso/back?error=invalid_request")
-    assert "prompt=login" not in dora.get("/login/sso")["Location"]
+    assert not asks_after_failure(provider, dora, "error=invalid_request")
+
+
+@pytest.mark.parametrize("failure", ["error=access_denied", "state=old"])
+def test_cancelling_or_an_old_page_does_not_end_the_question(
+    provider: SmallProvider, dora: Client, failure: str
+) -> None:
+    dora.post("/logout")
+    assert asks_after_failure(provider, dora, failure)
+
+
+def asks_after_failure(provider: SmallProvider, browser: Client, failure: str) -> bool:
+    callback = provider.authorize(browser.get("/login/sso")["Location"])
+    assert browser.get(f"{callback}&{failure}")["Location"] == "/login"
+    provider.visit(browser)
+    return provider.has_asked
