@@ -267,3 +267,22 @@ def test_a_later_view_asks_for_the_page_and_a_ticket_alone(alice: Visitor) -> No
 
     alice.post("A change")
     assert list_requests() == {"/home", "/ticket", "/sidebar"}
+
+
+def test_back_still_offers_the_posts_that_were_waiting(open_browser: OpenBrowser) -> None:
+    author = open_browser().register()
+    author.post("Old news")
+    page = author.page
+    page.goto("/home")
+    other_tab = page.context.new_page()
+    other_tab.goto("/compose")
+    other_tab.get_by_role("main").get_by_label("What is happening?").fill("Fresh news")
+    other_tab.get_by_role("main").get_by_role("button", name="Post", exact=True).click()
+    button = page.get_by_role("button", name="new post")
+    expect(button).to_be_visible()
+
+    page.goto("/settings")
+    page.go_back()
+
+    button.click()
+    expect(author.tweet("Fresh news")).to_be_visible()

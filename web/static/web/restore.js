@@ -3,6 +3,8 @@
 const MAX_HTML_LENGTH = 2_000_000; // characters
 const MAX_SAVED_BUTTONS = 50;
 
+let firstPosition; // Home resumes from here, so that it offers the waiting tweets again
+
 const key = () => `left ${document.body.dataset.visitor || ""} ${location.pathname}${location.search}`;
 const feed = () => document.getElementById("feed");
 const read = (name) => JSON.parse(sessionStorage.getItem(name) || "null");
@@ -19,7 +21,8 @@ function write(name, value) {
 
 function saveFeed() {
   const html = feed()?.innerHTML || "";
-  if (html && html.length <= MAX_HTML_LENGTH) write(key(), { html, top: scrollY, position: document.body.dataset.position });
+  const position = location.pathname === "/home" ? firstPosition : document.body.dataset.position;
+  if (html && html.length <= MAX_HTML_LENGTH) write(key(), { html, top: scrollY, position });
 }
 
 export function rememberButtons(id, html) {
@@ -36,13 +39,15 @@ function restoreButtons() {
 
 // Runs before htmx processes the page.
 export function startRestoring() {
+  firstPosition = document.body.dataset.position;
   window.addEventListener("pagehide", saveFeed);
   window.addEventListener("pageshow", (event) => event.persisted && restoreButtons());
   if (performance.getEntriesByType("navigation")[0]?.type !== "back_forward") return;
   const savedFeed = read(key());
   if (!savedFeed || !feed()) return;
   feed().innerHTML = savedFeed.html;
-  Object.assign(document.body.dataset, { position: savedFeed.position || "", askedAt: 0 }); // live updates resume from there
+  firstPosition = savedFeed.position || "";
+  Object.assign(document.body.dataset, { position: firstPosition, askedAt: 0 }); // live updates resume from there
   restoreButtons();
   history.scrollRestoration = "manual";
   scrollTo(0, savedFeed.top);
