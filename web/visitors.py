@@ -51,6 +51,8 @@ SETUP_COOKIE = "setup"
 DECIDED_COOKIE = "sharing_decided"
 # While this cookie exists, the provider of single sign-on is told to ask who logs in.
 LOGGED_OUT_COOKIE = "logged_out"
+# It holds the default limits on replies and quotes.
+LIMITS_COOKIE = "limits"
 _ROLE_BY_COOKIE = {
     "moderator": "moderator",
     "administrator": "administrator",
@@ -137,7 +139,7 @@ def sign_in(request: HttpRequest, response: HttpResponse, login: SessionResponse
 
 def forget_account(response: HttpResponse) -> None:
     """Deletes the cookies that would tell the browser's next user about the account."""
-    for name in (*_ROLE_BY_COOKIE, "chats", "chats_asked", "locked", "limits"):
+    for name in (*_ROLE_BY_COOKIE, "chats", "chats_asked", "locked", LIMITS_COOKIE):
         response.delete_cookie(name)
     if settings.FEDERATES:
         response.delete_cookie(DECIDED_COOKIE)
@@ -166,7 +168,7 @@ def remember_defaults(response: HttpResponse, defaults: Defaults) -> None:
     policies = (defaults.reply_policy, defaults.quote_policy)
     cookies = {
         "locked": "1" if defaults.is_locked else "",
-        "limits": "" if policies == (EVERYONE, EVERYONE) else ".".join(policies),
+        LIMITS_COOKIE: ".".join(policies),
     }
     for name, value in cookies.items():
         if value:
@@ -177,7 +179,7 @@ def remember_defaults(response: HttpResponse, defaults: Defaults) -> None:
 
 def recall_defaults(request: HttpRequest) -> Defaults:
     """Returns the defaults according to the cookies, which may be out of date or invalid."""
-    reply_policy, _, quote_policy = request.COOKIES.get("limits", "").partition(".")
+    reply_policy, _, quote_policy = request.COOKIES.get(LIMITS_COOKIE, "").partition(".")
     is_locked = bool(request.COOKIES.get("locked"))
     return Defaults(is_locked, reply_policy or EVERYONE, quote_policy or EVERYONE)
 

@@ -34,6 +34,7 @@ from tweets.operations.drafts import (
     save_draft,
     schedule,
 )
+from tweets.operations.home import list_beyond_feed
 from tweets.operations.linked import look_up_linked
 from tweets.operations.listings import (
     count_tag_uses,

@@ -49,6 +49,20 @@ def test_a_tweet_that_the_feed_hides_does_not_return_below_it(
     assert "So much hail" not in visit(bob).get("/home").text
 
 
+@pytest.mark.parametrize("context", ["home", "public"])
+def test_a_muted_word_applies_below_the_feed(
+    alice: User, carol: User, visit: Visit, drain: Drain, context: str
+) -> None:
+    Person(carol).mute_word("hail", action="hide", contexts=[context])
+    Person(alice).post("So much hail")
+    Person(alice).post("So much sun")
+    drain()
+
+    page = visit(carol).get("/home").text
+
+    assert ("So much hail" in page, "So much sun" in page) == (False, True)
+
+
 def test_a_feed_of_several_pages_stands_alone(
     alice: User, carol: User, visit: Visit, drain: Drain
 ) -> None:

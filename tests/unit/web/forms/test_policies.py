@@ -91,3 +91,12 @@ def test_a_damaged_cookie_names_no_limit(alice, visit):
     browser = visit(alice)
     browser.cookies["limits"] = "cats.dogs.mice"
     assert list_default_limits(browser) == []
+
+
+def test_home_learns_the_limits_of_a_session_without_the_cookie(alice, visit):
+    browser = visit(alice)
+    Person(alice).client.patch("/users/me", {"reply_policy": "mentioned"})
+    del browser.cookies["limits"]
+
+    assert "Only people I mention (default)" in browser.get("/home").text
+    assert browser.cookies["limits"].value == "mentioned.everyone"
