@@ -24,8 +24,7 @@ def use_invitation(code: str) -> str:
     """
     if not _usable(code).update(num_uses=F("num_uses") + 1):
         raise _invalid_invitation_error()
-    invitation = Invitation.objects.get(code=code)
-    return f"{invitation}, by @{invitation.created_by}"
+    return str(Invitation.objects.get(code=code))
 
 
 def withdraw_invitations(user: User) -> None:

@@ -65,8 +65,8 @@ def test_the_admin_names_the_invitation_even_after_its_deletion(superuser, invit
     invitation.delete()
     dora = User.objects.get(username="dora")
 
-    assert "Spring meeting, by @founder" in superuser.get(USERS).text
-    assert "Spring meeting, by @founder" in superuser.get(f"{USERS}{dora.id}/change/").text
+    assert "Spring meeting" in superuser.get(USERS).text
+    assert "Spring meeting" in superuser.get(f"{USERS}{dora.id}/change/").text
 
 
 @pytest.mark.parametrize("query", ["Dora", "müller", "dora mü", "D", "rower"])
