@@ -25,6 +25,7 @@ from web.display import gallery
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.display.content import external_link, render_content, render_text, render_unlinked
+from web.pages.field_errors import describe_problem
 from web.scripts import load_module
 from web.wording import reword
 
@@ -69,6 +70,7 @@ def environment(**options: Any) -> Environment:
     jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
     jinja.filters |= {
         "tweet_url": tweet_url,
+        "about": lambda problem, field: capfirst(describe_problem(field, problem)),
         "audience": audience,
         "average_colour": gallery.average_colour,
         "badge": badge,

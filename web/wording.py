@@ -4,6 +4,8 @@ import re
 
 _REPLACEMENTS = {
     "tweets is down": "a part of the site is down",
+    "there is no such tweet for": "there is no such post for",
+    "there is no such tweet": "that post was deleted, or is not for you to see",
     "post a new tweet": "write a new post",
     "tweets": "posts",
     "tweet": "post",

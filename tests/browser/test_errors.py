@@ -50,7 +50,7 @@ def test_replying_to_a_deleted_tweet_keeps_the_page(alice: Visitor) -> None:
 
     tweet.locator("[data-compose]").click()
 
-    expect(page.locator(".toast[role=alert]")).to_contain_text("There is no such")
+    expect(page.locator(".toast[role=alert]")).to_contain_text("That post was deleted")
     expect(page).to_have_url("/home")
     expect(page.get_by_role("dialog")).to_be_hidden()
     allow(alice, "404")

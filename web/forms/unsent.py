@@ -36,7 +36,7 @@ def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
     @signed_in
     def signed_in_view(request: Request, **kwargs: Any) -> HttpResponse:
         if LOST_FILES_FIELD in request.saved_form and request.method != "POST":
-            messages.info(request, _LOST_FILES_MESSAGE)
+            messages.error(request, _LOST_FILES_MESSAGE)
         return view(request, **kwargs)
 
     @wraps(view)

@@ -3,20 +3,30 @@
 import re
 
 # Most of these errors have no subject, as in "must not be empty". Others are whole sentences.
-_PREDICATE_PATTERN = re.compile(r"(must|is|are|has|can|cannot|may|needs|contains|takes|does)\b")
+_PREDICATE_PATTERN = re.compile(
+    r"(must|is|are|has|can|cannot|may|needs|contains|takes|does|was|exceeds)\b"
+)
 # Other fields are called by their names.
 _SUBJECTS = {
     "Idempotency-Key": "this form",
+    "account": "the name",
+    "after_days": "the number of days",
     "alt": "a description",
     "choices": "your choice",
     "content": "the text",
     "content_warning": "the warning",
+    "cursor": "this link",
+    "email": "the address",
+    "fields": "the list of facts",
+    "keep_from_likes": "the number of likes",
     "media_ids": "the list of attachments",
     "parts": "the thread",
     "q": "a search",
     "quote_of": "the quoted post",
     "recipient_ids": "the To line",
+    "reply_to": "the post that you reply to",
     "scheduled_at": "the time",
+    "to": "the To line",
     "visibility": "the audience",
 }
 # An error about a part of a field begins with that part, as in "options: must differ".

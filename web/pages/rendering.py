@@ -139,6 +139,7 @@ def _find_email_reminder(request: Request) -> str:
     if state and state != "assumed":
         with suppress(ServiceError, *OUTAGES):
             email = accounts.get_email()
-            # A token still says `corrected` after the visitor has dismissed that notice.
-            state = email.get("notice") or ("" if state == "corrected" else email["email_state"])
+            # Only `corrected` also occurs on a site without mail, which cannot confirm an address.
+            can_confirm = state != "corrected" or accounts.get_site()["sends_email"]
+            state = email.get("notice") or (email["email_state"] if can_confirm else "")
     return "" if state == "confirmed" else state

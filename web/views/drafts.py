@@ -65,13 +65,14 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
             explaining_rejected_recipients(draft["to"]),
         ):
             tweets.change_draft(draft_id, scheduled_at=format_time(moment))
-        messages.success(request, "It is scheduled.")
         if sso_expiry and moment >= parse_time(sso_expiry):
-            messages.error(
+            messages.warning(
                 request,
-                f"Your log-in with {settings.OIDC_NAME} expires before then. "
+                f"It is scheduled, but your log-in with {settings.OIDC_NAME} expires before then. "
                 "Renew it when Home reminds you, or this post stays a draft.",
             )
+        else:
+            messages.success(request, "It is scheduled.")
         response = redirect("/drafts/scheduled")
         zones.remember(response, form["zone"])
         return response

@@ -42,7 +42,7 @@ def test_a_profile_offers_to_remove_the_block_of_a_parent_domain(alice, visit):
 def test_the_settings_add_and_remove_blocks(alice, visit, client):
     browser, path = visit(alice), "/settings/servers"
 
-    assert "Must be a domain" in browser.post(path, {"domain": "far"}).text
+    assert "The domain must be a domain" in browser.post(path, {"domain": "far"}).text
     assert "Unblock far.example" in browser.post(path, {"domain": "far.example"}, follow=True).text
     assert "You block no" in browser.post(path, {"unblock": "far.example"}, follow=True).text
     assert client.get(path)["Location"].startswith("/login")

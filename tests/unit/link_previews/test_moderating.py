@@ -167,7 +167,7 @@ def test_the_reported_link_is_banned_although_the_author_has_replaced_it(
 def test_a_removal_needs_a_tweet_with_a_preview(author: Person, desk: CaseAdminClient) -> None:
     response = desk.send("remove_preview", author.post())
 
-    assert "None of these tweets has a link preview" in response.text
+    assert "None of these posts has a link preview" in response.text
     assert not Action.objects.exists()
 
 

@@ -166,7 +166,7 @@ def test_a_mute_may_end_by_itself_and_spare_notifications(
     assert for_ever.hides_notifications
     refused = client.post("/@bob/mute", {"duration": "7"})
     assert refused.status_code == 422
-    assert "Is not one of the choices." in read(refused)
+    assert "The duration is not one of the choices." in read(refused)
 
 
 def test_only_its_writer_sees_a_note(alice: User, bob: User, visit: Visit) -> None:
@@ -293,7 +293,7 @@ def test_the_top_of_a_long_thread_is_reached(alice: User) -> None:
 
     page = read(Client().get(f"/@alice/{tweets[-1].id}"))
 
-    address = re.search(r'href="([^"]+)">Earlier tweets', page)
+    address = re.search(r'href="([^"]+)">Earlier posts', page)
     assert address
     assert address[1] == f"/@alice/{tweets[5].id}"
     assert "Earlier posts" not in read(Client().get(address[1]))

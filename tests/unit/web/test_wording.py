@@ -115,7 +115,7 @@ def test_a_refusal_is_reworded_only_on_the_pages(alice: User, bob: User, visit: 
 @pytest.mark.parametrize(
     ("message", "reworded"),
     [
-        ("there is no such tweet", "there is no such post"),
+        ("there is no such tweet", "that post was deleted, or is not for you to see"),
         (
             "name the tweet's visibility; the tweets' ids",
             "name the post's visibility; the posts' ids",

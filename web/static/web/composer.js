@@ -124,7 +124,7 @@ function waitForUploads(form) {
     if (!pendingUploads.length) return;
     pendingUploads = [];
     setLabel(form);
-    if (message) toast(message);
+    if (message) toast(message, { role: "alert" });
   }
   form.addEventListener("htmx:confirm", (event) => {
     if (event.target !== form || !(hasUploadIn("failed") || hasUploadIn("working"))) return;

@@ -59,5 +59,6 @@ form.addEventListener("submit", (event) => {
 
 // Shows a toast when a job ends, so that screen readers announce the result.
 document.addEventListener("htmx:load", ({ target }) => {
-  if (target.matches(".job:has([data-result])")) toast(target.querySelector("[data-result]").textContent);
+  const result = target.matches(".job") && target.querySelector("[data-result]");
+  if (result) toast(result.textContent, { role: result.matches(".error") ? "alert" : "status" });
 });

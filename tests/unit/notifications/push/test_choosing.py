@@ -40,7 +40,7 @@ def test_each_kind_leads_to_its_page(
     assert {(one["title"], one["body"], one["url"]) for one in push_service.read(device)} == {
         ("Bob replied to you", "@alice Yes", f"/t/{tweet_id_of(reply_id)}"),
         ("Bob sent you a message", "@alice At five", f"/messages/{chat['id']}"),
-        ("Bob liked your tweet", "Tea?", f"/t/{tweet_id_of(own_id)}"),
+        ("Bob liked your post", "Tea?", f"/t/{tweet_id_of(own_id)}"),
         ("Bob followed you", "", "/@bob"),
     }
     assert Push.objects.count() == 0

@@ -141,7 +141,9 @@ def test_a_failure_leads_from_the_notification_to_the_text(
     post_due_drafts()
     drain()
 
-    assert 'href="/drafts">Your scheduled tweet was not posted' in client.get("/notifications").text
+    assert (
+        'href="/drafts">Your scheduled post was not published' in client.get("/notifications").text
+    )
     assert "Not posted at its time: the post to answer is" in client.get("/drafts").text
     page = client.get(f"/drafts/{Draft.objects.get().id}")
     assert "no longer a reply" in page.text
