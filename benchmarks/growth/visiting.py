@@ -272,7 +272,7 @@ def _api_client(person: str) -> Client:
     if person == "anybody":
         return Client()
     user = User.objects.get(username=person)
-    if person == factors.PERSON:  # changes of factors need a confirmed session
+    if person == factors.PERSON or user.two_factor:  # their changes need a confirmed session
         token = factors.get_confirmed_token(user, user.session_epoch)
     else:
         token = tokens.issue(user).token
