@@ -117,6 +117,11 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "The account @{username} now has another e-mail address.",
         "If you did not change it, write to us: {url}/about/contact",
     ),
+    "password_changed": (
+        "Your password on {site} has changed",
+        "The account @{username} has a new password, and its devices and apps were logged out.",
+        "If it was not you, choose another password now: {url}/forgot",
+    ),
     "renamed": (
         "Your username on {site} has changed",
         "Your account is now @{username}. Log in with this name, or with your e-mail address.",

@@ -19,6 +19,7 @@ from accounts.models import FACTOR_METHODS, Login, Method, SpentRefresh, User
 from accounts.models.user_queries import UserQuerySet
 from accounts.services.auth.factor_checks import forget_wrong_codes
 from accounts.services.auth.revocations import end_all_sessions, revoke
+from accounts.services.mailing import warn_owner
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
 from common.errors import Conflict, Malformed, NotFound, Unauthenticated, no_such
 from common.http.revocation import family_member
@@ -216,6 +217,7 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
         # A pending change of address may come from somebody who stole the old password.
         user.new_email = ""
         end_all_sessions(user, "password", "new_email")
+        warn_owner("password_changed", user)
         # Without two-step log-in, a thief could change the password after each guess at the admin.
         if user.two_factor:
             forget_wrong_codes(user)

@@ -12,6 +12,7 @@ from accounts.models import User
 from archives.models import Job
 from tests.support.factories import PASSWORD
 from tests.support.features.factors import client_of, enrol
+from tests.support.features.mailbox import deliver
 from tests.unit.accounts.auth.factors.steps import CREDENTIALS, age_logins, begin_login
 
 NEW_PASSWORD = PASSWORD * 2
@@ -122,3 +123,9 @@ def test_a_login_by_the_admins_form_is_repeated_there(alice: User) -> None:
     response = browser.post(login_page, credentials | {"otp_token": app.recovery_codes[0]})
     browser.post(response["Location"], ADMIN_FORM)
     assert has_new_password()
+
+
+def test_the_owner_is_warned_of_a_new_password(alice: User) -> None:
+    body = {"password": PASSWORD, "new_password": NEW_PASSWORD}
+    open_old_session().post("/users/me/password", body)
+    assert "has a new password" in deliver()[alice.email]
