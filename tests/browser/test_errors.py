@@ -69,3 +69,14 @@ def test_a_background_request_fails_silently(alice: Visitor, is_offline: bool) -
     wait_until(lambda: page.evaluate("'numToasts' in window"))
     assert page.evaluate("numToasts") == 0
     allow(alice, "503", "ERR_FAILED", "htmx:")
+
+
+def test_the_composer_says_why_a_long_text_cannot_be_posted(open_browser: OpenBrowser) -> None:
+    page = open_browser().register().page
+    page.goto("/home")
+    text, hint = page.get_by_label("What is happening?"), page.get_by_text("This is too long.")
+
+    text.fill("a" * 281)
+    expect(hint).to_be_visible()
+    text.fill("a" * 280)
+    expect(hint).to_be_hidden()

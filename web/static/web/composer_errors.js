@@ -1,5 +1,5 @@
 // Shows in a composer why it was not sent, and marks the field, until the next input.
-const SELECTORS_BY_FIELD = { poll: ".poll-fields [placeholder]", to: "[name=to_names]" };
+const SELECTORS_BY_FIELD = { poll: "[name=poll_1], [name=poll_2], .poll-fields [placeholder]:not(:placeholder-shown)", to: "[name=to_names]" };
 
 function clearError(form) {
   form.querySelector(":scope > .error[role=alert]")?.remove();

@@ -60,3 +60,10 @@ def test_a_page_has_the_line_breaks_of_its_values_and_not_of_its_templates(alice
 
     assert '<p class="content" dir="auto">Bakes\n  bread.</p>' in page
     assert "<head> <meta" in page
+
+
+def test_the_settings_offer_a_stranger_only_the_theme(db: None) -> None:
+    page = read(Client().get("/settings"))
+
+    assert "Use these colours" in page
+    assert 'href="/settings/' not in page
