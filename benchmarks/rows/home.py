@@ -77,8 +77,8 @@ def cookies_of(user: User) -> str:
     session = {"token": token(user), "refresh": "unused", "user": {"locked": False}}
     sign_in(RequestFactory().get("/"), response, cast(SessionResponse, session))
     position = presence.expect(user.id)
-    session, limits = (response.cookies[name].value for name in ("session", "limits"))
-    return f"session={session}; limits={limits}; live={user.id}.0.{position}"
+    secret, limits = (response.cookies[name].value for name in ("session", "limits"))
+    return f"session={secret}; limits={limits}; live={user.id}.0.{position}"
 
 
 ROWS = [
