@@ -10,9 +10,14 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        migrations.AlterField(
-            model_name='action',
-            name='kind',
-            field=models.CharField(choices=[('dismiss', 'Dismiss'), ('warn', 'Warn'), ('sensitive', 'Mark posts as sensitive'), ('limit', 'Hide from search, trends and public lists'), ('suspend', 'Suspend'), ('remove', 'Remove posts'), ('remove_media', 'Remove pictures'), ('remove_preview', 'Remove link previews')], max_length=16),
+        # Only the labels of the choices change, so the table stays as it is.
+        migrations.SeparateDatabaseAndState(
+            state_operations=[
+                migrations.AlterField(
+                    model_name='action',
+                    name='kind',
+                    field=models.CharField(choices=[('dismiss', 'Dismiss'), ('warn', 'Warn'), ('sensitive', 'Mark posts as sensitive'), ('limit', 'Hide from search, trends and public lists'), ('suspend', 'Suspend'), ('remove', 'Remove posts'), ('remove_media', 'Remove pictures'), ('remove_preview', 'Remove link previews')], max_length=16),
+                ),
+            ],
         ),
     ]
