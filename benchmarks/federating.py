@@ -17,7 +17,7 @@ from common.ids import new_ids
 from federation.handlers import WORKER
 from federation.models import Actor, ActorKey, Follower, SentFollow
 from federation.protocol import uris
-from federation.services.delivery import queueing
+from federation.services.delivery import holders
 from messaging.broker import broker
 from messaging.worker import workers
 
@@ -122,5 +122,5 @@ def add_followers(author: User, actors: Sequence[Actor]) -> None:
         Follower(id=actor.id, user_id=author.id, actor=actor, inbox=actor.inbox, is_accepted=True)
         for actor in actors
     )
-    queueing.add_holders(author.id, [actor.inbox for actor in actors])
+    holders.add_inboxes(author.id, [actor.inbox for actor in actors])
     execute("federation", "ANALYZE federation_follower, federation_host", [])

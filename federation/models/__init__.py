@@ -1,4 +1,14 @@
-from federation.models.hosts import DEAD_AFTER, DomainRule, Host, Refusal, RuleImport, Severity
+from federation.models.deliveries import DURABLE_KINDS, Delivery, Kind, Wait
+from federation.models.hosts import (
+    DEAD_AFTER,
+    DomainRule,
+    FailedAttempt,
+    FailingInbox,
+    Host,
+    Refusal,
+    RuleImport,
+    Severity,
+)
 from federation.models.imports import Failure, ImportLookup
 from federation.models.local import SITE_ID, Addressee, Holder, Key, SharedTweet, SiteState
 from federation.models.remote import (
@@ -15,12 +25,9 @@ from federation.models.remote import (
     Withdrawal,
 )
 from federation.models.work import (
-    DURABLE_KINDS,
-    Delivery,
     Download,
     Incoming,
     Job,
-    Kind,
     Lane,
     Lookup,
     Refresh,

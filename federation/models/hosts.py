@@ -5,6 +5,8 @@ from datetime import timedelta
 from django.db import models
 from django.utils import timezone
 
+from federation.models.deliveries import Kind
+
 # A host whose deliveries have failed for this long is dead.
 DEAD_AFTER = timedelta(days=7)
 
@@ -19,6 +21,10 @@ class Host(models.Model):
     num_failures = models.IntegerField(default=0)
     paused_until = models.DateTimeField(null=True)
     last_error = models.TextField(default="")
+    # the number of personal inboxes that have begun to fail since the last success
+    num_failing_inboxes = models.IntegerField(default=0, db_default=0)
+    # until this time, a request from the host ends no pause
+    firm_until = models.DateTimeField(null=True)
 
     def __str__(self) -> str:
         return self.name
@@ -26,6 +32,41 @@ class Host(models.Model):
     @property
     def is_dead(self) -> bool:
         return self.failing_since is not None and self.failing_since < timezone.now() - DEAD_AFTER
+
+
+class FailingInbox(models.Model):
+    """One person's inbox that responds with errors, while the rest of its host may work."""
+
+    url = models.TextField(primary_key=True)
+    host = models.TextField(db_index=True)
+    num_failures = models.IntegerField(default=0)
+    # null once its deliveries are back in their lanes
+    paused_until = models.DateTimeField(null=True)
+    # until this time, a request from the host does not end the pause
+    firm_until = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return self.url
+
+
+class FailedAttempt(models.Model):
+    """One of the latest deliveries that a host did not take. It names neither sender nor post."""
+
+    class Outcome(models.TextChoices):
+        RETRIED = "retried", "Will be tried again"
+        MOVED = "moved", "Sent to another person's inbox"
+        KEPT = "kept", "Kept, and tried once a day"
+        REFUSED = "refused", "Dropped"
+
+    host = models.TextField(db_index=True)
+    inbox = models.TextField()
+    kind = models.CharField(max_length=13, choices=Kind)
+    error = models.TextField()
+    outcome = models.CharField(max_length=7, choices=Outcome)
+    at = models.DateTimeField(default=timezone.now, db_index=True)
+
+    def __str__(self) -> str:
+        return f"{self.host}: {self.error}"
 
 
 class Severity(models.TextChoices):

@@ -41,6 +41,7 @@ class Holder(models.Model):
 
     user_id = models.BigIntegerField()
     inbox = models.TextField()
+    # the host of the people who use the inbox, which is not always the inbox's own
     host = models.TextField()
 
     class Meta:

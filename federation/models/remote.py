@@ -15,6 +15,12 @@ class Actor(models.Model):
     host = models.TextField(db_index=True)
     # the host's shared inbox if it has one, and else the actor's own
     inbox = models.TextField()
+    # the host of that inbox if it is not the actor's, and else empty
+    inbox_host = models.TextField(default="", db_default="")
+    # its own inbox, which gets our follows; empty if an earlier version has read its document
+    own_inbox = models.TextField(default="", db_default="")
+    # it is a community, which passes on the activities of its members
+    is_group = models.BooleanField(default=False, db_default=False)
     # the collection to which it addresses its posts for followers
     followers_uri = models.TextField(default="", db_default="")
     # its `preferredUsername`
@@ -50,6 +56,7 @@ class Actor(models.Model):
                 fields=("id",), condition=Q(admitted_at=None), name="federation_actor_unadmitted"
             ),
             models.Index(fields=("kept_at",), name="federation_actor_kept"),
+            models.Index(fields=("inbox", "inbox_host"), name="federation_actor_inbox"),
         )
 
     def __str__(self) -> str:
@@ -57,8 +64,8 @@ class Actor(models.Model):
 
     @property
     def hosts(self) -> set[str]:
-        """Its own host and that of its handle. The rules for both apply."""
-        return {self.host, self.handle.partition("@")[2] or self.host}
+        """Its own host, and those of its handle and its inbox. The rules for all of them apply."""
+        return {self.host, self.handle.partition("@")[2], self.inbox_host} - {""}
 
 
 class BarredActor(models.Model):

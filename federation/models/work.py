@@ -35,64 +35,6 @@ class Lane(models.Model):
         return f"{self.job} {self.host}"
 
 
-class Kind(models.TextChoices):
-    """The activities that the site sends."""
-
-    CREATE = "create"
-    UPDATE = "update"
-    DELETE = "delete"
-    ANNOUNCE = "announce"
-    UNDO_ANNOUNCE = "undo_announce"
-    UPDATE_ACTOR = "update_actor"
-    DELETE_ACTOR = "delete_actor"
-    ACCEPT = "accept"
-    REJECT = "reject"
-    BLOCK = "block"
-    UNDO_BLOCK = "undo_block"
-    FOLLOW = "follow"
-    UNDO_FOLLOW = "undo_follow"
-    LIKE = "like"
-    UNDO_LIKE = "undo_like"
-    FLAG = "flag"
-
-
-# Without these activities a host keeps a wrong state, so they wait even if it is dead or suspended.
-DURABLE_KINDS = frozenset(Kind) - {Kind.CREATE, Kind.ANNOUNCE, Kind.LIKE, Kind.FLAG}
-
-
-class Delivery(models.Model):
-    """An activity for one inbox. Its body is written when it is sent, from the present state."""
-
-    lane_id = models.BigIntegerField()
-    inbox = models.TextField()
-    kind = models.CharField(max_length=13, choices=Kind)
-    sender_id = models.BigIntegerField(db_index=True)
-    # the id of a tweet, a repost, the sender, a follow, a like, a block, a report or a response
-    subject_id = models.BigIntegerField()
-    # distinguishes the updates of one subject
-    version = models.BigIntegerField(default=0)
-    # the tweet of a like, or of an undone repost
-    object_id = models.BigIntegerField(default=0)
-    # the remote person whom the activity concerns, and the id of their `Follow`
-    actor_uri = models.TextField(default="")
-    follow_uri = models.TextField(default="")
-    # how often the inbox has responded with 401, and with 500
-    num_refusals = models.SmallIntegerField(default=0)
-    num_errors = models.SmallIntegerField(default=0, db_default=0)
-    expires_at = models.DateTimeField(db_index=True)
-
-    class Meta:
-        constraints = (
-            models.UniqueConstraint(
-                fields=("subject_id", "kind", "version", "inbox"), name="federation_delivery_once"
-            ),
-        )
-        indexes = (models.Index(fields=("lane_id", "id"), name="federation_delivery_lane"),)
-
-    def __str__(self) -> str:
-        return f"{self.kind} {self.subject_id}"
-
-
 class Waiting(models.Model):
     """The base of the rows that `federation.services.runner` handles."""
 

@@ -33,7 +33,9 @@ _MAX_NAME_LENGTH = 255  # a server's own actor is often named after its host
 
 class ActorDocument(NamedTuple):
     uri: str
-    inbox: str
+    inbox: str  # the shared one if it has one
+    own_inbox: str
+    is_group: bool
     followers_uri: str
     name: str
     profile: RemoteProfile
@@ -43,19 +45,17 @@ class ActorDocument(NamedTuple):
 
 
 def read_actor(document: Json) -> ActorDocument:
-    """Raises `Dropped` unless the document is an actor with an inbox on its own host."""
+    """Raises `Dropped` unless the document is an actor with an inbox."""
     uri, type = get_text(document, "id"), get_type(document, ACTOR_TYPES)
     host = uris.host_of(uri)
-    inboxes = (
-        get_uri(get_object(document, "endpoints"), "sharedInbox"),
-        get_uri(document, "inbox"),
-    )
-    inbox = next((uris.find_url(url) for url in inboxes if uris.host_of(url) == host), None)
-    if not type or not inbox:
+    inbox, own_inbox = _read_inboxes(document, host)
+    if not type or not host or not inbox:
         raise Dropped("bad_actor")
     return ActorDocument(
         uri=uri,
         inbox=inbox,
+        own_inbox=own_inbox,
+        is_group=type == "Group",
         followers_uri=get_uri(document, "followers"),
         name=as_line(get_text(document, "preferredUsername"), _MAX_NAME_LENGTH),
         profile=_read_profile(document, uri, is_bot=type in ("Service", "Application")),
@@ -68,6 +68,22 @@ def read_actor(document: Json) -> ActorDocument:
             if get_uri(key, "owner") in ("", uri)
         },
     )
+
+
+def _read_inboxes(document: Json, host: str) -> tuple[str, str]:
+    """Returns the preferred inbox and the actor's own, which may be the same.
+
+    Both are on one host, so that the activities for one person share a lane and keep their order.
+    """
+    urls = (get_uri(get_object(document, "endpoints"), "sharedInbox"), get_uri(document, "inbox"))
+    inboxes = [
+        url for url in map(uris.find_url, urls) if url and uris.is_foreign(uris.host_of(url))
+    ]
+    inboxes = [url for url in inboxes if uris.host_of(url) == host] or inboxes
+    if not inboxes:
+        return "", ""
+    is_one_host = uris.host_of(inboxes[0]) == uris.host_of(inboxes[-1])
+    return inboxes[0 if is_one_host else -1], inboxes[-1]
 
 
 def read_pem(key: Json) -> str:

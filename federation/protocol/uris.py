@@ -85,6 +85,11 @@ def host_of(uri: str) -> str:
     return url.split("/")[2] if url else ""
 
 
+def host_of_stored(url: str) -> str:
+    """Works like `host_of` for a URL that `find_url` has returned, and costs much less."""
+    return url.split("/")[2]
+
+
 def is_foreign(host: str) -> bool:
     """Returns whether the host may be another server. A port or an IP needs `OUTGOING_ALLOW`."""
     if not host or host == own_host():

@@ -26,7 +26,7 @@ from federation.models import (
     SharedTweet,
 )
 from federation.services import keys
-from federation.services.delivery import following, publishing, queueing, relations
+from federation.services.delivery import following, holders, publishing, relations
 from grpc_services.clients.accounts import Pair
 from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
@@ -113,7 +113,7 @@ def _copy_follow(actor_id: int, user_id: int) -> None:
         columns = {"id": original.id, "inbox": actor.inbox, "follow_uri": activity.uri}
         with atomic("federation"):
             actor.follows.get_or_create(user_id=user_id, defaults=columns)
-            queueing.add_holders(user_id, [actor.inbox])
+            holders.add_follower(user_id, actor)
 
 
 def _find_activity(actor_id: int, user_id: int) -> ReceivedActivity | None:

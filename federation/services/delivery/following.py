@@ -13,7 +13,7 @@ from common.ids import new_id
 from federation.errors import Dropped
 from federation.models import Actor, Kind, SentFollow
 from federation.protocol.incoming import Activity
-from federation.services.delivery import queueing
+from federation.services.delivery import holders, queueing
 from grpc_services.clients import accounts, remote_people, sharing
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.sharing import LocalProfile
@@ -60,7 +60,7 @@ def _sync(profile: LocalProfile, actor: Actor, row: SentFollow | None, relation:
         columns = {"id": new_id(after=profile.sharing_start_id), "is_accepted": relation.following}
         row, is_new = actor.followers.get_or_create(user_id=user_id, defaults=columns)
         if is_new:
-            queueing.add_holding_host(user_id, actor)
+            holders.add_host(user_id, actor)
             queueing.queue_for_actor(actor, Kind.FOLLOW, sender_id=user_id, subject_id=row.id)
         return True
 

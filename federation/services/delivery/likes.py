@@ -6,7 +6,7 @@ from common.database.transactions import atomic
 from common.ids import new_id
 from federation import permissions
 from federation.models import Actor, Kind, SentLike
-from federation.services.delivery import queueing
+from federation.services.delivery import holders, queueing
 from grpc_services.clients import sharing, tweets
 from grpc_services.clients.tweets import Reaction
 
@@ -35,7 +35,7 @@ def _send(author: Actor, tweet_id: int, user_id: int) -> bool:
             tweet_id=tweet_id, user_id=user_id, defaults={"id": new_id()}
         )
         if is_new:
-            queueing.add_holding_host(user_id, author)
+            holders.add_host(user_id, author)
             _queue(author, Kind.LIKE, row)
     return is_new
 

@@ -25,7 +25,7 @@ from federation.models import (
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.services import keys
-from federation.services.delivery import queueing
+from federation.services.delivery import holders, queueing
 from federation.services.delivery.queueing import Broadcast
 from grpc_services.clients import accounts, sharing
 
@@ -83,7 +83,7 @@ def _add_addressees(entry: SharedEntry) -> None:
     if not entry.actors:
         return
     for actor in {actor.host: actor for actor in entry.actors.values()}.values():
-        queueing.add_holding_host(entry.sender_id, actor)
+        holders.add_host(entry.sender_id, actor)
     if not entry.tweet.reposted_by_id:
         Actor.objects.filter(id__in=entry.actors, is_addressed=False).update(is_addressed=True)
     columns = {"entry_id": entry.tweet.entry_id, "user_id": entry.sender_id}
@@ -160,8 +160,8 @@ def publish_deletions(tweet_ids: Mapping[int, int]) -> None:
 
 def find_held(user_ids: Collection[int]) -> set[int]:
     """Returns the users of whom another server has something."""
-    holders = Holder.objects.filter(user_id__in=user_ids)
-    return set(holders.values_list("user_id", flat=True).distinct())
+    rows = Holder.objects.filter(user_id__in=user_ids)
+    return set(rows.values_list("user_id", flat=True).distinct())
 
 
 def publish_profile(user_id: int) -> None:

@@ -23,9 +23,11 @@ from federation.models import (
     Lane,
     SharedTweet,
 )
+from federation.protocol import uris
 from federation.protocol.notes import SharedEntry
 from federation.selectors import policies
 from federation.services import lanes
+from federation.services.delivery import holders
 from messaging import outbox
 from messaging.events import DeliverySliced
 
@@ -73,7 +75,7 @@ def queue_broadcasts(
         if broadcast.author_id:
             # In a shared transaction, two workers could lock two authors' rows in opposite orders.
             with atomic("federation"):
-                add_holders(broadcast.author_id, inboxes)
+                holders.add_inboxes(broadcast.author_id, inboxes)
         slices.append(_Slice(broadcast, inboxes, also_to))
         num_inboxes += len(inboxes) + len(also_to)
         if num_inboxes >= SLICE_SIZE:
@@ -137,13 +139,13 @@ def queue(deliveries: Sequence[Delivery], *, even_if_dead: bool = False) -> None
     only.
     """
     now = timezone.now()
-    host_policies = policies.get_policies({_host_of(row.inbox) for row in deliveries})
+    host_policies = policies.get_policies({uris.host_of_stored(row.inbox) for row in deliveries})
     dead_hosts = Host.objects.filter(name__in=host_policies, failing_since__lt=now - DEAD_AFTER)
     dead_names = set() if even_if_dead else set(dead_hosts.values_list("name", flat=True))
     used_lanes: dict[tuple[str, int], Lane] = {}
     rows = []
     for row in deliveries:
-        host, is_durable = _host_of(row.inbox), row.kind in DURABLE_KINDS
+        host, is_durable = uris.host_of_stored(row.inbox), row.kind in DURABLE_KINDS
         if not is_durable and (host in dead_names or not host_policies[host].may_talk):
             continue
         key = (host, row.sender_id % LANES_PER_HOST)
@@ -154,19 +156,6 @@ def queue(deliveries: Sequence[Delivery], *, even_if_dead: bool = False) -> None
         rows.append(row)
     lanes.open_lanes(used_lanes.values())
     Delivery.objects.bulk_create(rows, ignore_conflicts=True)
-
-
-def add_holders(user_id: int, inboxes: Collection[str]) -> None:
-    holders = [Holder(user_id=user_id, inbox=inbox, host=_host_of(inbox)) for inbox in inboxes]
-    names = sorted({holder.host for holder in holders})
-    Host.objects.bulk_create([Host(name=name) for name in names], ignore_conflicts=True)
-    Holder.objects.bulk_create(holders, ignore_conflicts=True)
-
-
-def add_holding_host(user_id: int, actor: Actor) -> None:
-    """Records that the actor's host has something of the user. One of its inboxes is enough."""
-    if not Holder.objects.filter(user_id=user_id, host=actor.host).exists():
-        add_holders(user_id, [actor.inbox])
 
 
 def mark_shared(entries: Iterable[SharedEntry]) -> None:
@@ -184,7 +173,3 @@ def mark_shared(entries: Iterable[SharedEntry]) -> None:
         if id not in known_ids
     ]
     SharedTweet.objects.bulk_create(rows, ignore_conflicts=True)
-
-
-def _host_of(inbox: str) -> str:
-    return inbox.split("/")[2]  # stored inboxes are normalized

@@ -13,7 +13,7 @@ from common.database.transactions import atomic
 from common.errors import NotFound
 from common.ids import MAX_ID, new_id
 from federation.models import Actor, Follower, Kind, SentBlock, SentFollow
-from federation.services.delivery import following, queueing
+from federation.services.delivery import following, holders, queueing
 from grpc_services.clients import accounts, remote_people, sharing
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.sharing import LocalProfile
@@ -81,7 +81,7 @@ def _send_block(actor: Actor, profile: LocalProfile | None) -> bool:
         if not block.is_withheld or not profile.is_sharing:
             return is_new
         SentBlock.objects.filter(id=block.id).update(is_withheld=False)
-        queueing.add_holding_host(user_id, actor)
+        holders.add_host(user_id, actor)
         queueing.queue_for_actor(actor, Kind.BLOCK, sender_id=user_id, subject_id=block.id)
     return True
 

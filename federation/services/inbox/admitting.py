@@ -14,7 +14,7 @@ from federation.protocol.signatures import Signature
 from federation.selectors import policies
 from federation.selectors.rows import find_first
 from federation.services import lanes, refusals
-from federation.services.delivery import hosts, queueing
+from federation.services.delivery import holders, hosts
 from federation.services.inbox import pool
 from hydration.shapes import Json
 
@@ -76,7 +76,7 @@ def record_fetch(signature: Signature, user_id: int) -> None:
         return
     signer, key_fetch = _find_signer_or_fetch(signature)
     if signer:
-        queueing.add_holders(user_id, [signer.inbox])
+        holders.add_host(user_id, signer)
     elif key_fetch is None:
         with suppress(Refused):
             pool.add(signature, Unverified(fetched_user_id=user_id))

@@ -18,7 +18,7 @@ from federation.models import Actor, Delivery, Key, Kind, ReceivedActivity
 from federation.protocol.incoming import Activity
 from federation.selectors import entries
 from federation.selectors.entries import has_ever_shared
-from federation.services.delivery import following, queueing, relations
+from federation.services.delivery import following, holders, queueing, relations
 from federation.services.fetching import Fetcher, Task
 from federation.services.remote import actors, posts
 from grpc_services.clients import remote_people, remote_tweets, sharing, tweets
@@ -62,7 +62,7 @@ def apply(actor: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
             others.update(undone_at=timezone.now())
         _store(actor, activity, undone_at=None)
         if profile:
-            queueing.add_holding_host(profile.user.id, actor)
+            holders.add_host(profile.user.id, actor)
     if profile and activity.type == "Follow":
         _add_follower(actor, activity, profile)
     elif activity.type == "Block":  # its sender has ended the follow, and needs no `Reject`
@@ -107,7 +107,7 @@ def _add_follower(actor: Actor, follow: Activity, profile: LocalProfile) -> None
     with atomic("federation"):
         actor.follows.filter(user_id=user_id).delete()
         actor.follows.create(id=id, user_id=user_id, inbox=actor.inbox, follow_uri=follow.uri)
-        actors.add_inbox(user_id, actor.inbox)
+        holders.add_follower(user_id, actor)
         _discard_waiting(Kind.ACCEPT, actor, user_id)
     relations.sync_follows({(actor.id, user_id)})
     # The user may have stopped sharing before the row existed.

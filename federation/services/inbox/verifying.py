@@ -12,7 +12,7 @@ from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.properties import get_text, get_type, get_uri
 from federation.protocol.remote_actors import ACTOR_TYPES, ActorDocument, read_actor, read_pem
 from federation.protocol.signatures import Signature
-from federation.services.delivery import hosts, queueing
+from federation.services.delivery import holders, hosts
 from federation.services.fetching import Fetcher, Task
 from federation.services.inbox import admitting, pool
 from federation.services.remote import actors, refresh_queue
@@ -92,7 +92,7 @@ def _promote(row: Unverified) -> bool:
     with atomic("federation"):
         hosts.record_request(signer.host)
         if row.fetched_user_id:
-            queueing.add_holding_host(row.fetched_user_id, signer)
+            holders.add_host(row.fetched_user_id, signer)
         else:
             verified_row = Incoming(
                 id=row.id, fingerprint=row.fingerprint, signer=signer, activity=row.activity

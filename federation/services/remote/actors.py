@@ -3,17 +3,16 @@
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import Exists, OuterRef
 from django.utils import timezone
 
 from common.database.transactions import atomic
 from common.ids import new_id
 from federation.errors import Dropped, Missing, Postponed
-from federation.models import Actor, ActorKey, BarredActor, Follower, Holder, Refresh, SentBlock
+from federation.models import Actor, ActorKey, BarredActor, Refresh, SentBlock
 from federation.protocol import uris
 from federation.protocol.remote_actors import ActorDocument, read_actor
 from federation.selectors import policies
-from federation.services.delivery import queueing
+from federation.services.delivery import holders
 from federation.services.fetching import Fetcher, Task
 from federation.services.remote import refresh_queue, restricting
 from grpc_services.clients import enforcement, remote_people
@@ -31,9 +30,21 @@ def get_or_create(document: ActorDocument) -> Actor:
 
 
 def _columns_of(document: ActorDocument) -> dict[str, Any]:
-    names = ("inbox", "followers_uri", "name", "avatar_url", "is_suspended")
-    columns = {name: getattr(document, name) for name in names}
-    return columns | {"profile": document.profile._asdict(), "fetched_at": timezone.now()}
+    names = (
+        "inbox",
+        "own_inbox",
+        "is_group",
+        "followers_uri",
+        "name",
+        "avatar_url",
+        "is_suspended",
+    )
+    inbox_host = uris.host_of(document.inbox)
+    return {name: getattr(document, name) for name in names} | {
+        "inbox_host": "" if inbox_host == uris.host_of(document.uri) else inbox_host,
+        "profile": document.profile._asdict(),
+        "fetched_at": timezone.now(),
+    }
 
 
 def store_keys(actor: Actor, document: ActorDocument) -> None:
@@ -96,16 +107,9 @@ def _update(actor: Actor, document: ActorDocument) -> None:
         moved_follows = actor.follows.exclude(inbox=document.inbox)
         user_ids = list(moved_follows.values_list("user_id", flat=True))
         moved_follows.update(inbox=document.inbox)
-        for user_id in user_ids:
-            add_inbox(user_id, document.inbox)
         actor.refresh_from_db()
-
-
-def add_inbox(user_id: int, inbox: str) -> None:
-    """Makes a follower's inbox a holder. It replaces its host's holders that have no follower."""
-    queueing.add_holders(user_id, [inbox])
-    has_follower = Exists(Follower.objects.filter(user_id=user_id, inbox=OuterRef("inbox")))
-    Holder.objects.filter(~has_follower, user_id=user_id, host=uris.host_of(inbox)).delete()
+        for user_id in user_ids:
+            holders.add_follower(user_id, actor)
 
 
 def is_suspended(actor: Actor) -> bool:

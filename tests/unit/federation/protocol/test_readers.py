@@ -203,8 +203,10 @@ def test_any_activity_has_one_foreign_origin_or_is_dropped(changes, is_undone):
         assert 0 <= activity.target_id <= MAX_ID
 
 
-@pytest.mark.parametrize("changes", [{"type": "Note"}, {"inbox": THIRD}, {"id": "", "inbox": ""}])
-def test_an_actor_needs_a_type_and_an_inbox_on_its_host(changes):
+@pytest.mark.parametrize(
+    "changes", [{"type": "Note"}, {"inbox": f"https://{HOST}/ap/inbox"}, {"inbox": ""}, {"id": ""}]
+)
+def test_an_actor_needs_a_type_an_id_and_an_inbox_of_another_server(changes):
     with pytest.raises(Dropped, match="bad_actor"):
         read_actor(ACTOR | changes)
 
@@ -262,9 +264,8 @@ def test_the_accounts_service_accepts_any_profile_that_was_read(db, name, html, 
         actor, id = read_actor(document | changes), new_id()
         remote_people.save_user(actor.profile, user_id=id, handle=f"{id}@their.example")
         assert User.objects.get(id=id).bio == actor.profile.bio
-        assert (
-            uris.host_of(actor.inbox) == uris.host_of(actor.profile.url) == uris.host_of(actor.uri)
-        )
+        assert uris.host_of(actor.profile.url) == uris.host_of(actor.uri)
+        assert uris.host_of(actor.inbox) == uris.host_of(actor.own_inbox) not in ("", HOST)
 
 
 @pytest.mark.parametrize("type", [ACTIVITY_JSON, 'application/ld+json; profile="any"'])
