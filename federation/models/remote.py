@@ -89,19 +89,6 @@ class ActorKey(models.Model):
         return self.uri
 
 
-class KeyFetch(models.Model):
-    """Keeps strangers from making the site request a key again and again."""
-
-    # the key's id without its fragment
-    url = models.TextField(primary_key=True)
-    expires_at = models.DateTimeField(db_index=True)
-    # its host did not respond
-    has_failed = models.BooleanField()
-
-    def __str__(self) -> str:
-        return self.url
-
-
 class ActorRestriction(models.Model):
     """A restriction of an actor's account, because of its domain or its own server's suspension."""
 

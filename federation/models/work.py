@@ -59,10 +59,25 @@ class Unverified(Waiting):
     key_uri = models.TextField()
     signed_text = models.BinaryField()
     signature = models.BinaryField()
+    # see `Incoming.signed_at`
+    signed_at = models.DateTimeField(null=True)
     # see `Incoming.activity`; null for a GET
     activity = models.JSONField(null=True)
     # for a GET: the user whose profile or tweet it has fetched
     fetched_user_id = models.BigIntegerField(null=True)
+
+
+class KeyFetch(models.Model):
+    """Keeps strangers from making the site request a key again and again."""
+
+    # the key's id without its fragment
+    url = models.TextField(primary_key=True)
+    expires_at = models.DateTimeField(db_index=True)
+    # its host did not respond
+    has_failed = models.BooleanField()
+
+    def __str__(self) -> str:
+        return self.url
 
 
 class Incoming(Waiting):
@@ -70,6 +85,8 @@ class Incoming(Waiting):
 
     fingerprint = models.TextField(unique=True)
     signer = models.ForeignKey(Actor, models.CASCADE, related_name="incoming")
+    # the time that the signature covers, by the sender's clock; null in rows of version 0.5.0
+    signed_at = models.DateTimeField(null=True)
     # the fields of `federation.protocol.incoming.Activity`; the rest of the body is not stored
     activity = models.JSONField()
     # a post for which the activity waits; the signer's later activities pass it meanwhile

@@ -7,7 +7,7 @@ import re
 import time
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Collection, Mapping
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from email.utils import formatdate, parsedate_to_datetime
 from functools import lru_cache
 from hashlib import sha256
@@ -47,6 +47,7 @@ class Signature(NamedTuple):
     key_uri: str
     signed_text: bytes
     value: bytes
+    signed_at: datetime | None  # None for a request that version 0.5.0 has pooled
 
     @property
     def fingerprint(self) -> str:
@@ -133,9 +134,9 @@ def _read_cavage(request: Request) -> Signature:
     if request.method == "POST":
         _require(values, "digest")
         _check_digest(values["digest"], request.body)
-    _check_times(values)
+    signed_at = _read_time(values)
     value = b64decode(parameters["signature"], validate=True)
-    return Signature(parameters["keyid"], _join(values), value)
+    return Signature(parameters["keyid"], _join(values), value, signed_at)
 
 
 def _read_parameters(header: str) -> dict[str, str]:
@@ -155,7 +156,7 @@ def _check_digest(header: str, body: bytes) -> None:
         raise BadSignature("the header Digest must have the body's SHA-256")
 
 
-def _check_times(values: Mapping[str, str]) -> None:
+def _read_time(values: Mapping[str, str]) -> datetime:
     now, skew = time.time(), MAX_CLOCK_SKEW.total_seconds()
     signed_at = (
         int(values["(created)"])
@@ -164,6 +165,7 @@ def _check_times(values: Mapping[str, str]) -> None:
     )
     if abs(now - signed_at) > skew or float(values.get("(expires)", now)) < now - skew:
         raise BadSignature("the signature's time differs from ours by more than an hour")
+    return datetime.fromtimestamp(signed_at, UTC)
 
 
 class _Unchecked(rfc9421.HTTPSignatureAlgorithm):
@@ -180,10 +182,10 @@ class _Unchecked(rfc9421.HTTPSignatureAlgorithm):
 
 class _Collector(rfc9421.HTTPSignatureKeyResolver):
     def __init__(self) -> None:
-        self.signatures: list[Signature] = []
+        self.signatures: list[tuple[str, bytes, bytes]] = []
 
     def resolve_public_key(self, key_id: str) -> Callable[[bytes, bytes], None]:
-        return lambda text, value: self.signatures.append(Signature(key_id, text, value))
+        return lambda text, value: self.signatures.append((key_id, text, value))
 
 
 def _read_rfc9421(request: Request) -> Signature:
@@ -202,7 +204,8 @@ def _read_rfc9421(request: Request) -> Signature:
     has_whole_query = "?" not in request.target or "@query" in names
     if not ({"@authority", "@path"} <= names and has_whole_query):
         _require(names, "@target-uri")
-    return collector.signatures[0]
+    signed_at = datetime.fromtimestamp(result.parameters["created"], UTC)
+    return Signature(*collector.signatures[0], signed_at)
 
 
 def _require(names: Collection[str], *required_names: str) -> None:

@@ -55,7 +55,10 @@ def admit_activity(signature: Signature, document: Json) -> None:
         with suppress(IntegrityError):  # the signer was deleted meanwhile
             add_verified(
                 Incoming(
-                    fingerprint=signature.fingerprint, signer=signer, activity=activity._asdict()
+                    fingerprint=signature.fingerprint,
+                    signer=signer,
+                    signed_at=signature.signed_at,
+                    activity=activity._asdict(),
                 )
             )
     elif key_fetch is None:

@@ -41,11 +41,11 @@ WITH pool (room) AS (
     {lanes.ON_CONFLICT_SQL}
 ), request AS (
     INSERT INTO federation_unverified (
-        id, lane_id, due_at, num_failures, fingerprint, key_uri, signed_text, signature, activity,
-        fetched_user_id
+        id, lane_id, due_at, num_failures, fingerprint, key_uri, signed_text, signature, signed_at,
+        activity, fetched_user_id
     )
     SELECT %(id)s, %(lane_id)s, %(due_at)s, 0, %(fingerprint)s, %(key_uri)s, %(signed_text)s,
-        %(signature)s, %(activity)s, %(fetched_user_id)s
+        %(signature)s, %(signed_at)s, %(activity)s, %(fetched_user_id)s
     FROM pool WHERE room > %(reserve)s ON CONFLICT DO NOTHING
 )
 SELECT room, txid_snapshot_xmin(txid_current_snapshot()) FROM pool
@@ -58,7 +58,7 @@ _full_until = 0.0  # by the monotonic clock
 
 def add(signature: Signature, row: Unverified) -> None:
     lane = lanes.lane_of(Job.VERIFY, uris.host_of(signature.key_uri))
-    row.key_uri, row.signed_text, row.signature = signature
+    row.key_uri, row.signed_text, row.signature, row.signed_at = signature
     row.fingerprint = signature.fingerprint
     row.id, row.lane_id = new_id(), lane.id
     if connections[alias("federation")].vendor != "postgresql":

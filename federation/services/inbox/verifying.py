@@ -85,7 +85,7 @@ def _record_fetch(key_uri: str, *, has_failed: bool) -> None:
 def _promote(row: Unverified) -> bool:
     """Takes the request out of the pool if a stored key verifies it."""
     signer = admitting.find_signer(
-        Signature(row.key_uri, bytes(row.signed_text), bytes(row.signature))
+        Signature(row.key_uri, bytes(row.signed_text), bytes(row.signature), row.signed_at)
     )
     if signer is None:
         return False
@@ -95,7 +95,11 @@ def _promote(row: Unverified) -> bool:
             holders.add_host(row.fetched_user_id, signer)
         else:
             verified_row = Incoming(
-                id=row.id, fingerprint=row.fingerprint, signer=signer, activity=row.activity
+                id=row.id,
+                fingerprint=row.fingerprint,
+                signer=signer,
+                signed_at=row.signed_at,
+                activity=row.activity,
             )
             admitting.add_verified(verified_row)
         row.delete()
