@@ -75,6 +75,8 @@ class KeyFetch(models.Model):
     expires_at = models.DateTimeField(db_index=True)
     # its host did not respond
     has_failed = models.BooleanField()
+    # how often in a row it did not; each failure lengthens the next pause
+    num_failures = models.IntegerField(default=0, db_default=0)
 
     def __str__(self) -> str:
         return self.url

@@ -24,7 +24,8 @@ from common.fediverse.ids import MEDIA_TYPE
 from federation.protocol import uris
 
 MAX_CLOCK_SKEW = timedelta(hours=1)
-MIN_KEY_BITS, MAX_KEY_BITS = 2048, 8192
+# Old accounts have keys of 1,024 bits. A weak key endangers only what its owner may do and read.
+MIN_KEY_BITS, MAX_KEY_BITS = 1024, 8192
 _MAX_HEADER_LENGTH = 5000
 _MAX_SIGNED_BYTES = 8192
 _PARAMETER = re.compile(r'\s*+(\w++)\s*+=\s*+(?:"([^"]*+)"|([^\s",]++))\s*+(?:,|\Z)')
@@ -112,7 +113,7 @@ def read(request: Request) -> Signature:
     except (KeyError, ValueError, OverflowError):
         raise BadSignature("the signature is malformed, or a signed header is missing") from None
     if not MIN_KEY_BITS <= 8 * len(signature.value) <= MAX_KEY_BITS:
-        raise BadSignature("the key must be an RSA key of 2,048 to 8,192 bits")
+        raise BadSignature("the key must be an RSA key of 1,024 to 8,192 bits")
     if len(signature.signed_text) > _MAX_SIGNED_BYTES:
         raise BadSignature("the signed headers are too long")
     if not uris.is_foreign(uris.host_of(signature.key_uri)):

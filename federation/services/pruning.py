@@ -33,6 +33,7 @@ UNDO_MEMORY = timedelta(days=7)
 _BAR_LIFETIME = timedelta(days=365)
 _UNUSED_ACTOR_LIFETIME = timedelta(days=7)
 _LOOKUP_LIFETIME = timedelta(minutes=10)
+_KEY_FETCH_MEMORY = timedelta(hours=1)  # the next fetch reads how many have failed before it
 _IMPORT_LIFETIME = timedelta(hours=1)  # an import that still needs a look-up queues it again
 _REFUSAL_LIFETIME = timedelta(days=30)  # since its latest activity
 _USERS_PER_CALL = 20
@@ -63,7 +64,7 @@ def prune_federation() -> int:
     )
     return (
         num_expired
-        + prune(KeyFetch.objects.filter(expires_at__lt=now), by="expires_at")
+        + prune(KeyFetch.objects.filter(expires_at__lt=now - _KEY_FETCH_MEMORY), by="expires_at")
         + prune(BarredActor.objects.filter(created_at__lt=now - _BAR_LIFETIME), by="created_at")
         + prune(Withdrawal.objects.filter(created_at__lt=now - UNDO_MEMORY), by="created_at")
         + prune(Refusal.objects.filter(last_at__lt=now - _REFUSAL_LIFETIME), by="last_at")

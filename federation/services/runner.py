@@ -5,7 +5,7 @@ from collections.abc import Callable
 from concurrent.futures import FIRST_COMPLETED, Future, wait
 from contextlib import suppress
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any, Generic, TypeVar
 
 from django.utils import timezone
@@ -28,6 +28,14 @@ _WAIT_SECONDS = 0.1  # how long it waits for a response before it looks for new 
 _OUTAGE_PAUSE = timedelta(seconds=5)
 # `common.database.index_order` explains why the condition is a range.
 _NEXT_IN_LANE = "lane_id BETWEEN %(id)s AND %(id)s AND due_at <= %(now)s ORDER BY lane_id, id"
+
+
+class PostponedUntil(Postponed):
+    """The row is retried at this time, and not after its usual pause."""
+
+    def __init__(self, due_at: datetime) -> None:
+        super().__init__(due_at)
+        self.due_at = due_at
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -94,11 +102,13 @@ class Runner(Generic[Row]):
             if not isinstance(error, Postponed):
                 log.exception("%s failed", row)
             result = "retried" if row.num_failures < self._work.max_retries else "failed"
+            due_at = timezone.now() + self._work.first_pause * 2**row.num_failures
+            if isinstance(error, PostponedUntil):
+                due_at = error.due_at
 
         stored_row = self._rows.filter(id=row.id)
         if result == "retried":
-            pause = self._work.first_pause * 2**row.num_failures
-            stored_row.update(due_at=timezone.now() + pause, num_failures=row.num_failures + 1)
+            stored_row.update(due_at=due_at, num_failures=row.num_failures + 1)
         else:
             stored_row.delete()
         lane = self._leases.lanes[row.lane_id]

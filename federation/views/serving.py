@@ -53,6 +53,8 @@ def _call(view: Callable[[], HttpResponse]) -> HttpResponse:
         if not site.is_active():
             return _refuse(503, "paused", "federation is paused")
         return view()
+    except admitting.KeyUnavailable as error:
+        return _refuse(error.status, error.reason, str(error), retry_after=error.seconds)
     except Refused as error:
         return _refuse(error.status, error.reason, str(error))
     except NotFound as error:
@@ -62,8 +64,10 @@ def _call(view: Callable[[], HttpResponse]) -> HttpResponse:
         return _refuse(503, "unavailable", "a dependency is down: try again later")
 
 
-def _refuse(status: int, code: str, message: str) -> HttpResponse:
-    headers = {"Retry-After": str(_RETRY_AFTER_SECONDS)} if status in (429, 503) else {}
+def _refuse(
+    status: int, code: str, message: str, *, retry_after: int = _RETRY_AFTER_SECONDS
+) -> HttpResponse:
+    headers = {"Retry-After": str(retry_after)} if status in (429, 503) else {}
     return JsonResponse(error_body(code, message), status=status, headers=headers)
 
 

@@ -1,6 +1,8 @@
 """Checks and stores the requests of other servers. Nothing here waits for the network."""
 
+import math
 from contextlib import suppress
+from datetime import datetime
 
 from django.db import IntegrityError
 from django.utils import timezone
@@ -23,9 +25,25 @@ MAX_INCOMING_PER_HOST = 10_000
 LANES_PER_HOST = 8
 
 # Each request of a flood runs these queries. The ORM would take several times as long.
-_KEY_SQL = "SELECT actor_id, pem FROM federation_actorkey WHERE uri = %(uri)s"
+# An actor's id names its only key, too. PeerTube signs like that.
+_KEY_SQL = """
+SELECT actor_id, pem FROM federation_actorkey WHERE uri = %(uri)s
+UNION ALL
+SELECT actor_id, min(pem) FROM federation_actorkey
+WHERE actor_id = (SELECT id FROM federation_actor WHERE uri = %(uri)s)
+GROUP BY actor_id HAVING count(*) = 1
+"""
 _BACKLOG_SQL = "SELECT count(*) FROM federation_incoming WHERE lane_id = ANY(%(lane_ids)s)"
 _KEY_FETCH_SQL = "SELECT expires_at, has_failed FROM federation_keyfetch WHERE url = %(url)s"
+
+
+class KeyUnavailable(Refused):
+    """The key's host has failed. Requests with this key are refused until it is asked again."""
+
+    def __init__(self, until: datetime) -> None:
+        self.seconds = max(math.ceil((until - timezone.now()).total_seconds()), 1)
+        message = f"the key could not be fetched: try again in {self.seconds} seconds"
+        super().__init__(503, "key_unavailable", message)
 
 
 def admit_activity(signature: Signature, document: Json) -> None:
@@ -64,7 +82,7 @@ def admit_activity(signature: Signature, document: Json) -> None:
     elif key_fetch is None:
         pool.add(signature, Unverified(activity=activity._asdict()))
     elif key_fetch.has_failed:
-        raise Refused(503, "key_unavailable", "the key could not be fetched: try again in an hour")
+        raise KeyUnavailable(key_fetch.expires_at)
     else:
         raise Refused(401, "bad_signature", "the signature does not match the key")
 

@@ -1,6 +1,6 @@
 """Fetches the keys for which the pool's requests wait, and passes the verified requests on."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from django.utils import timezone
 
@@ -16,39 +16,44 @@ from federation.services.delivery import holders, hosts
 from federation.services.fetching import Fetcher, Task
 from federation.services.inbox import admitting, pool
 from federation.services.remote import actors, refresh_queue
-from federation.services.runner import Work
+from federation.services.runner import PostponedUntil, Work
 
 KEY_FETCH_INTERVAL = timedelta(hours=1)
+# The pauses after the first failed fetches. Later ones are `KEY_FETCH_INTERVAL` apart.
+_FIRST_PAUSES = (timedelta(minutes=1), timedelta(minutes=10))
+_DELETION_WAIT = timedelta(hours=1)
 
 
 def verify(row: Unverified, fetcher: Fetcher) -> Task[None]:
     if _promote(row):
         return
     if key_fetch := admitting.find_key_fetch(row.key_uri):
-        raise Postponed if key_fetch.has_failed else Dropped("bad_signature")
+        if key_fetch.has_failed:
+            raise PostponedUntil(key_fetch.expires_at)
+        raise Dropped("bad_signature")
     if _is_strangers_deletion(row):
         # It causes no request. It waits once, because the post may still arrive, and bring the key.
-        may_wait = not row.num_failures and pool.is_half_empty(row.lane_id)
-        raise Postponed if may_wait else Dropped("unknown_actor")
+        if not row.num_failures and pool.is_half_empty(row.lane_id):
+            raise PostponedUntil(timezone.now() + _DELETION_WAIT)
+        raise Dropped("unknown_actor")
     try:
         owner = yield from _fetch_owner(row.key_uri, fetcher)
-    except UrlFailed:
-        # Anybody can name such a URL as a key. These requests must not occupy all of the host's
+    except Postponed as error:
+        # Anybody can name a failing URL as a key. These requests must not occupy all of the host's
         # places for hours.
-        may_wait = pool.is_half_empty(row.lane_id)
-        _record_fetch(row.key_uri, has_failed=may_wait)
-        if may_wait:
-            raise
-        raise Dropped("fetch_refused") from None
-    except (Dropped, Postponed) as error:
-        _record_fetch(row.key_uri, has_failed=isinstance(error, Postponed))
+        if isinstance(error, UrlFailed) and not pool.is_half_empty(row.lane_id):
+            _record_fetch(row.key_uri)
+            raise Dropped("fetch_refused") from None
+        raise PostponedUntil(_record_failure(row.key_uri)) from None
+    except Dropped as error:
+        _record_fetch(row.key_uri)
         if isinstance(error, Missing) and row.activity:  # a deleted actor has no key
             refresh_queue.follow_hint(Activity(**row.activity))
         raise
 
     # Later requests are verified at once. One transaction keeps them from overtaking these.
     with atomic("federation"):
-        _record_fetch(row.key_uri, has_failed=False)
+        _record_fetch(row.key_uri)
         actors.store_keys(actors.get_or_create(owner), owner)
         for pooled_row in Unverified.objects.filter(lane_id=row.lane_id, key_uri=row.key_uri):
             _promote(pooled_row)
@@ -74,12 +79,29 @@ def _fetch_owner(key_uri: str, fetcher: Fetcher) -> Task[ActorDocument]:
     owner = read_actor(document if is_owner else (yield from fetcher.get_document(owner_uri)))
     if owner.pems.get(key_uri) == "" and is_at_own_id and document["id"] == key_uri:
         owner.pems[key_uri] = read_pem(document)
+    elif key_uri == owner.uri and [*owner.pems.values()] == [""]:  # it links to its only key
+        [linked_uri] = owner.pems
+        if uris.find_url(linked_uri) != uris.find_url(key_uri):
+            owner.pems[linked_uri] = read_pem((yield from fetcher.get_document(linked_uri)))
     return owner
 
 
-def _record_fetch(key_uri: str, *, has_failed: bool) -> None:
-    values = {"expires_at": timezone.now() + KEY_FETCH_INTERVAL, "has_failed": has_failed}
+def _record_fetch(key_uri: str) -> None:
+    expires_at = timezone.now() + KEY_FETCH_INTERVAL
+    values = {"expires_at": expires_at, "has_failed": False, "num_failures": 0}
     KeyFetch.objects.update_or_create(url=uris.find_url(key_uri), defaults=values)
+
+
+def _record_failure(key_uri: str) -> datetime:
+    """Returns the time of the next fetch. A host has one lane, so nobody else writes this row."""
+    url = uris.find_url(key_uri) or ""
+    last_fetch = KeyFetch.objects.filter(url=url, has_failed=True).first()
+    count = last_fetch.num_failures if last_fetch else 0
+    pause = _FIRST_PAUSES[count] if count < len(_FIRST_PAUSES) else KEY_FETCH_INTERVAL
+    expires_at = timezone.now() + pause
+    values = {"expires_at": expires_at, "has_failed": True, "num_failures": count + 1}
+    KeyFetch.objects.update_or_create(url=url, defaults=values)
+    return expires_at
 
 
 def _promote(row: Unverified) -> bool:
@@ -106,12 +128,13 @@ def _promote(row: Unverified) -> bool:
     return True
 
 
+# The last retry comes after about three hours, also if the pauses double from `first_pause`.
 WORK = Work(
     job=Job.VERIFY,
     model=Unverified,
     handle=verify,
     max_lanes=200,
-    max_retries=2,
-    first_pause=KEY_FETCH_INTERVAL,
+    max_retries=5,
+    first_pause=timedelta(minutes=6),
     is_counted=True,
 )

@@ -6,10 +6,11 @@ from contextlib import suppress
 from email.message import Message
 from email.utils import formatdate
 from hashlib import sha512
+from types import SimpleNamespace
 
 import pytest
 from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ed25519, padding
+from cryptography.hazmat.primitives.asymmetric import ed25519, padding, rsa
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -256,16 +257,20 @@ def test_the_key_must_be_on_another_public_host(sign, key_uri):
 
 
 @in_both_formats
-def test_a_short_key_is_refused(sign):
-    assert_refused(sign(key=rsa_key("short", 1024)), "2,048")
+def test_a_key_needs_1024_bits(sign):
+    short_key = SimpleNamespace(sign=lambda *_: bytes(127))  # `cryptography` makes no such key
+
+    assert signatures.read(sign(key=rsa_key("short", 1024))).is_by(pem_of(rsa_key("short", 1024)))
+    assert_refused(sign(key=short_key), "1,024")
 
 
 def test_only_a_long_rsa_key_is_loaded():
     public_key = rsa_key().public_key()
     pkcs1 = public_key.public_bytes(serialization.Encoding.PEM, serialization.PublicFormat.PKCS1)
+    short_key = SimpleNamespace(public_key=rsa.RSAPublicNumbers(65537, 2**1023 - 1).public_key)
 
     assert signatures.find_public_key(pkcs1.decode()) == public_key
-    assert signatures.find_public_key(pem_of(rsa_key("short", 1024))) is None
+    assert signatures.find_public_key(pem_of(short_key)) is None
     assert signatures.find_public_key(pem_of(ed25519.Ed25519PrivateKey.generate())) is None
     assert signatures.find_public_key("no key") is None
 
