@@ -39,6 +39,8 @@ from archives.reading.records import (
 from archives.reading.sorting import open_database
 from archives.reading.zips import Zip
 from common.text import html_text
+from common.text.invisible import is_invisible
+from grpc_services.domain.constants import GENERAL_WARNING
 
 OUTBOX_PATTERN = r"outbox\.json"
 START_PATTERN = re.compile(r'(?s:.*?)(?<!\\)"orderedItems"\s*:\s*\[')
@@ -130,7 +132,7 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
     languages = optional_object(post.get("contentMap"))
     html = text_of(post.get("content") or optional_text(next(iter(languages.values()), "")))
     options = _read_options(post)
-    plain_text = html_text.as_text(html, names)
+    plain_text = html_text.as_text(html, names, _read_hashtags(post))
     text = with_poll(plain_text, options)
     visibility = _visibility_of(post)
     is_marked_local = visibility in ("public", "unlisted") and bool(
@@ -139,7 +141,9 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
     summary = post.get("summary") or ""
     is_warning_lost = not isinstance(summary, str)
     warning = " ".join(optional_text(summary).split())
-    if len(warning) > _MAX_WARNING_LENGTH:
+    if is_invisible(optional_text(summary)):
+        warning = GENERAL_WARNING
+    elif len(warning) > _MAX_WARNING_LENGTH:
         text, warning = f"{warning}\n\n{text}", f"{warning[: _MAX_WARNING_LENGTH - 1]}…"
     attachments = [
         _find_attachment(entry, zip, folder) for entry in objects_of(post.get("attachment"))
@@ -183,6 +187,16 @@ def _read_mentions(post: Json) -> dict[str, str]:
         and (uri := _uri_of(tag.get("href")))
         and (name := optional_text(tag.get("name")))
     }
+
+
+def _read_hashtags(post: Json) -> list[str]:
+    """Returns the names and the URLs of the hashtags."""
+    return [
+        optional_text(tag.get(field))
+        for tag in objects_of(post.get("tag"))
+        if tag.get("type") == "Hashtag"
+        for field in ("name", "href")
+    ]
 
 
 def _read_options(post: Json) -> list[tuple[str, object]]:

@@ -1,14 +1,16 @@
-"""Turns the HTML of a Mastodon post into the text that its author typed.
+"""Turns the HTML of another server's post into the text that its author typed.
 
 The time is linear in the length. `html.parser` is not used, because it takes quadratic time for
 unclosed tags. A parser that builds a tree takes quadratic time for nested ones.
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from html import unescape
-from urllib.parse import unquote
+from html.entities import html5
+
+from common.text.html_links import URL_END, LinkFormatter, separate_urls
 
 # Each alternative also matches at the end of the text, so unclosed markup is scanned only once.
 _MARKUP_PATTERN = re.compile(
@@ -27,34 +29,61 @@ _ATTRIBUTE_PATTERN = re.compile(r"""([^\s/=]++)(?:\s*+=\s*+(?:"([^"]*+)"|'([^']*
 _NUMBER_PATTERN = re.compile(r"-?[0-9]{1,9}")
 # No character has such a number, and `unescape` raises an error for one with thousands of digits.
 _HUGE_REFERENCE_PATTERN = re.compile(r"&#[0-9]{20,};?")
-_BLOCK_TAGS = {"p", "blockquote", "pre", "ul", "ol", "div", *(f"h{level}" for level in range(1, 7))}
+# Without its semicolon, a name must not look like a URL's parameter, as in `&copy=1`.
+_REFERENCE_PATTERN = re.compile(
+    r"&(?:#[0-9]++;?|#x[0-9a-f]++;?|(?P<name>[a-z0-9]++(?:;|(?![=_]))))", re.ASCII | re.IGNORECASE
+)
+_SHORTCODE_PATTERN = re.compile(r":[\w@.+-]++:")
+_SIMPLE_EXPONENT_PATTERN = re.compile(r"[-+\u2212]?\w++|.")
+_SPACES = " \t\n\r\f"  # HTML's white space
+_LIST_TAGS = {"ul", "ol"}
+_BLOCK_TAGS = {
+    *("p", "blockquote", "pre", "div", "hr", "table", "dl", "details", "figure", "address"),
+    *("article", "section", "header", "footer", "aside", "main", "nav"),
+    *(f"h{level}" for level in range(1, 7)),
+    *_LIST_TAGS,
+}
+_LINE_TAGS = {"li", "tr", "caption", "dt", "dd", "summary", "figcaption"}
+_CELL_TAGS = {"td", "th"}
+_SEPARATING_TAGS = {"br", *_BLOCK_TAGS, *_LINE_TAGS, *_CELL_TAGS}
+_KNOWN_TAGS = {
+    *("a", "abbr", "b", "bdi", "bdo", "cite", "code", "del", "em", "font", "i", "img", "ins"),
+    *("kbd", "mark", "q", "rp", "rt", "ruby", "s", "small", "span", "strike", "strong", "sub"),
+    *("sup", "time", "u", "wbr", "thead", "tbody", "tfoot", "script", "style"),
+    *_SEPARATING_TAGS,
+}
+_UNKNOWN_TAG_PATTERN = re.compile(
+    rf"<(?!/?(?:{'|'.join(sorted(_KNOWN_TAGS))})[\s/>])", re.ASCII | re.IGNORECASE
+)
 _SYNONYMS = {"s": "del", "strike": "del"}
 # Elements that are nested deeper than this are not formatted, because each level copies the text
 # inside it.
-_MAX_DEPTHS = {"a": 1, "del": 1, "blockquote": 3}
-_MAX_NAME_LENGTH = 320  # limited because every link to a mentioned account repeats its name
+_MAX_DEPTHS = {"a": 1, "del": 1, "sup": 1, "blockquote": 3}
+_MAX_INDENTS = 4  # limited because every item of a nested list repeats them
 
 
-def as_text(html: str, names: Mapping[str, str]) -> str:
+def as_text(html: str, names: Mapping[str, str], hashtags: Collection[str] = ()) -> str:
     """Converts HTML to plain text. Quotations, strikethrough and lists get Markdown's syntax.
 
-    `names` maps the URL of each mentioned account to its handle, such as `@bob@example.org`.
+    `names` maps the URL of each mentioned account to its handle, such as `@bob@example.org`, or to
+    "". `hashtags` has the names and the URLs of the post's hashtags. Any other link keeps its URL,
+    unless its class makes it a mention or a hashtag.
     """
-    html = _HUGE_REFERENCE_PATTERN.sub("\ufffd", html)
-    writer = _Writer(names)
+    html = _HUGE_REFERENCE_PATTERN.sub("\ufffd", html.replace(URL_END, ""))
+    writer = _Writer(LinkFormatter(names, hashtags))
     position = 0
     for markup in _MARKUP_PATTERN.finditer(html):
         if markup["unclosed"] is not None:
             break
-        writer.add_text(html[position : markup.start()])
-        position = markup.end()
         tag = (markup["tag"] or "").lower()
         tag = _SYNONYMS.get(tag, tag)
+        writer.add_text(html[position : markup.start()], is_last=tag in _SEPARATING_TAGS)
+        position = markup.end()
         if markup["slash"]:
             writer.close(tag)
         elif tag:
             writer.open(tag, _read_attributes(markup["attributes"]))
-    writer.add_text(html[position:])
+    writer.add_text(html[position:], is_last=True)
     return writer.finish()
 
 
@@ -75,13 +104,24 @@ def list_tags(html: str, *names: str) -> list[dict[str, str]]:
     ]
 
 
+def escape_unknown_tags(html: str) -> str:
+    """Prepares a value that may be HTML or plain text, so that `<spoilers>` stays text."""
+    return _UNKNOWN_TAG_PATTERN.sub("&lt;", html)
+
+
+def is_emoji(image: Mapping[str, str]) -> bool:
+    """Returns whether an `<img>` with these attributes is written as its alt text."""
+    has_class = any(word in image.get("class", "") for word in ("emoji", "smiley"))
+    return has_class or bool(_SHORTCODE_PATTERN.fullmatch(image.get("alt", "")))
+
+
 @dataclass(slots=True)
 class _Span:
     """An open element whose text is rewritten at its end."""
 
     tag: str
     start: int  # the index of its first piece
-    target: str  # a link's URL
+    attributes: Mapping[str, str]
     num_nested: int = 0  # open elements of the same tag that are too deep for a span
 
 
@@ -92,71 +132,108 @@ class _List:
 
 
 class _Writer:
-    def __init__(self, names: Mapping[str, str]) -> None:
-        # A mention links to the account's profile page, whose URL may differ from the URL in
-        # `names`. So the handles are also indexed by `username@host`.
-        self._names = {
-            f"{name.split('@')[1]}@{url.split('/')[2]}".lower(): name
-            for url, name in names.items()
-            if url.startswith(("https://", "http://")) and name.count("@") == 2
-        } | dict(names)
-        self._pieces: list[str] = []
+    def __init__(self, links: LinkFormatter) -> None:
+        self._links = links
+        self._pieces: list[str] = []  # none is empty
         self._spans: list[_Span] = []
         self._lists: list[_List] = []
-        self._is_item_empty = False  # an item's text starts on the line of its number
+        self._is_item_empty = False  # an item's or a cell's text starts on the line of its sign
+        self._has_cells = False  # in the current row
+        self._is_preformatted = False
 
-    def add_text(self, html: str) -> None:
-        if text := unescape(html.lstrip() if self._is_item_empty else html):
-            self._pieces.append(text)
-            self._is_item_empty = False
+    def add_text(self, html: str, *, is_last: bool) -> None:
+        """Adds text without the source's layout around it. `is_last` means in its line or cell."""
+        if is_last and not self._is_preformatted:
+            html = html.rstrip(_SPACES)
+        words = html.lstrip(_SPACES)
+        has_source_break = "\n" in html[: len(html) - len(words)] and not self._is_preformatted
+        if self._is_item_empty or (has_source_break and self._is_line_start()):
+            html = words
+        self._write(_unescape(html))
 
     def open(self, tag: str, attributes: Mapping[str, str]) -> None:
+        if not self._is_item_empty or tag in ("li", "tr"):
+            self._separate(tag)
         if tag == "a":
             self._close_span(tag)  # links do not nest
         elif tag == "br":
             self._pieces.append("\n")
+        elif tag == "img" and is_emoji(attributes):
+            self._write(attributes.get("alt", ""))
+        elif tag == "pre":
+            self._is_preformatted = True
         elif tag == "li":
             self._open_item(attributes)
-        elif tag == "ul":
-            self._lists.append(_List(None))
-        elif tag == "ol":
-            start = _find_number(attributes.get("start", ""))
-            step = -1 if "reversed" in attributes and start is not None else 1
-            self._lists.append(_List(1 if start is None else start, step))
+        elif tag in _LIST_TAGS:
+            self._open_list(tag, attributes)
+        elif tag in ("table", "tr"):
+            self._has_cells = False
+        elif tag in _CELL_TAGS:
+            self._open_cell()
 
-        if tag in _BLOCK_TAGS and not self._is_item_empty:
-            self._pieces.append("\n\n")
         if tag in _MAX_DEPTHS:
-            self._open_span(tag, attributes.get("href", ""))
+            self._open_span(tag, attributes)
 
     def close(self, tag: str) -> None:
         self._close_span(tag)
-        if tag in ("ul", "ol") and self._lists:
+        if tag in _LIST_TAGS and self._lists:
             self._lists.pop()
-        if tag in _BLOCK_TAGS:
-            self._pieces.append("\n\n")
+        elif tag == "pre":
+            self._is_preformatted = False
+        if tag in _SEPARATING_TAGS:
+            self._separate(tag)
             self._is_item_empty = False
 
     def finish(self) -> str:
         while self._spans:
             self._rewrite(self._spans.pop())
-        return _tidy("".join(self._pieces))
+        return _tidy(separate_urls("".join(self._pieces)))
+
+    def _write(self, text: str) -> None:
+        if text:
+            self._pieces.append(text)
+            self._is_item_empty = False
+
+    def _is_line_start(self) -> bool:
+        return not self._pieces or self._pieces[-1].endswith("\n")
+
+    def _separate(self, tag: str) -> None:
+        """Ends the line or the paragraph at the start or the end of an element."""
+        if tag in _LINE_TAGS or (tag in _LIST_TAGS and self._lists):
+            if not self._is_line_start():
+                self._pieces.append("\n")
+        elif tag in _BLOCK_TAGS:
+            self._pieces.append("\n\n")
+
+    def _open_list(self, tag: str, attributes: Mapping[str, str]) -> None:
+        if tag == "ul":
+            self._lists.append(_List(None))
+            return
+        start = _find_number(attributes.get("start", ""))
+        step = -1 if "reversed" in attributes and start is not None else 1
+        self._lists.append(_List(1 if start is None else start, step))
 
     def _open_item(self, attributes: Mapping[str, str]) -> None:
         self._is_item_empty = True
         items = self._lists[-1] if self._lists else _List(None)
+        indent = "  " * min(len(self._lists) - 1, _MAX_INDENTS)
         if items.number is None:
-            self._pieces.append("\n- ")
+            self._pieces.append(f"{indent}- ")
             return
         value = _find_number(attributes.get("value", ""))
         number = items.number if value is None else value
-        self._pieces.append(f"\n{number}. ")
+        self._pieces.append(f"{indent}{number}. ")
         items.number = number + items.step
 
-    def _open_span(self, tag: str, target: str) -> None:
+    def _open_cell(self) -> None:
+        if self._has_cells:
+            self._pieces.append("| " if self._is_line_start() else " | ")
+        self._has_cells = self._is_item_empty = True
+
+    def _open_span(self, tag: str, attributes: Mapping[str, str]) -> None:
         outer = [span for span in self._spans if span.tag == tag]
         if len(outer) < _MAX_DEPTHS[tag]:
-            self._spans.append(_Span(tag, len(self._pieces), target))
+            self._spans.append(_Span(tag, len(self._pieces), attributes))
         else:
             outer[-1].num_nested += 1
 
@@ -174,21 +251,23 @@ class _Writer:
 
     def _rewrite(self, span: _Span) -> None:
         text = "".join(self._pieces[span.start :])
+        del self._pieces[span.start :]
         if span.tag == "a":
-            text = self._format_link(text, span.target)
+            previous_text = self._pieces[-1] if self._pieces else ""
+            text = self._links.format(text, span.attributes, after=previous_text)
+        elif span.tag == "sup":
+            text = _format_superscript(text)
         else:
             text = _format_deletion(text) if span.tag == "del" else _format_quotation(text)
-        self._pieces[span.start :] = [text]
+        self._write(text)
 
-    def _format_link(self, text: str, target: str) -> str:
-        if text.startswith("#") or not target.startswith(("https://", "http://")):
-            return text
-        if text.startswith("@"):
-            on_web_host = text if "@" in text[1:] else f"{text}@{target.split('/')[2]}"
-            name = self._names.get(target) or self._names.get(on_web_host[1:].lower(), "")
-            return name if 0 < len(name) <= _MAX_NAME_LENGTH else on_web_host
-        is_url = unquote(text.rstrip("…")) in unquote(target)
-        return target if is_url else f"{text} ({target})"
+
+def _format_superscript(text: str) -> str:
+    words = text.strip()
+    if not words:
+        return text
+    exponent = words if _SIMPLE_EXPONENT_PATTERN.fullmatch(words) else f"({words})"
+    return text.replace(words, f"^{exponent}", 1)
 
 
 def _format_quotation(text: str) -> str:
@@ -208,9 +287,19 @@ def _tidy(text: str) -> str:
     return re.sub(r"\n{3,}", "\n\n", text).strip()
 
 
+def _unescape(html: str) -> str:
+    """Works like `unescape`, which would also read the `&reg` of `&region`."""
+
+    def read(reference: re.Match[str]) -> str:
+        name = reference["name"]
+        return html5.get(name, reference[0]) if name else unescape(reference[0])
+
+    return _REFERENCE_PATTERN.sub(read, html)
+
+
 def _read_attributes(source: str) -> dict[str, str]:
     return {
-        name.lower(): unescape("".join(value))
+        name.lower(): _unescape("".join(value))
         for name, *value in _ATTRIBUTE_PATTERN.findall(source)
     }
 

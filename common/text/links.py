@@ -55,6 +55,8 @@ _PAIR = rf"\((?:{_IN_PARENTHESES}+|{_INNER_PAIR})\)"
 _PATH = rf"/(?:(?:{_PATH_PUNCTUATION}|{_PAIR})*{_PATH_LETTER}+)*(?:{_PAIR})*"
 _QUERY = r"\?(?:[!?*'@();:+$%\[\].,~|]*[-a-z0-9_&=#/]+)+"
 _AFTER_DOMAIN = re.compile(rf"(?::[0-9]+)?(?P<path>{_PATH})?(?:{_QUERY})?", re.IGNORECASE)
+# Matches the text that could become a part of a URL directly before it.
+CONTINUATION = rf"(?:{_PATH_PUNCTUATION}|[?()])*+{_PATH_LETTER}"
 
 # A t.co short link ends after its slug and its query.
 _SHORT_LINK = re.compile(rf"https?://t\.co/(?P<slug>[a-z0-9]+)(?:{_QUERY})?", re.IGNORECASE)

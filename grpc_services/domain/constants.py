@@ -22,6 +22,8 @@ MAX_POLL_SECONDS = 30 * 24 * 3600
 MAX_RECIPIENTS = 50
 MAX_MESSAGE_LENGTH = 2000  # in code points, for a direct message with stored recipients
 
+GENERAL_WARNING = "Sensitive content"  # for another server's post whose warning has no words
+
 # The users who may start a chat with somebody: all, or those whom that user follows.
 MessagesFrom = Literal["everyone", "following"]
 

@@ -20,7 +20,7 @@ from tests.support.samples.archives import records_of, x_file, x_note, x_tweet, 
         ('<ol start="3"><li>a<li value=7>b<li>c</ol>', "3. a\n7. b\n8. c"),
         ('<ol start="2" reversed><li>a<li>b</ol>', "2. a\n1. b"),
         ('<ol start="x"><li>\n<p>a</p></li></ol>', "1. a"),
-        ("<ol><li>a<ul><li>b</li></ul></li><li>c</li></ol>", "1. a\n\n- b\n\n2. c"),
+        ("<ol><li>a<ul><li>b</li></ul></li><li>c</li></ol>", "1. a\n  - b\n2. c"),
     ],
 )
 def test_quotations_deletions_and_numbers_stay_visible(html, text):

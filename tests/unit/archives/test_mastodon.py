@@ -22,7 +22,10 @@ from tweets.models import Tweet
 BOB = "https://other.example/users/bob"
 FOLLOWERS = f"{ACTOR}/followers"
 EYE = "\N{EYE}"
-MENTION = '<span class="h-card"><a href="https://other.example/@bob">@<span>bob</span></a></span>'
+MENTION = (
+    '<span class="h-card">'
+    '<a href="https://other.example/@bob" class="u-url mention">@<span>bob</span></a></span>'
+)
 THREAD = (toot(2, "<p>two</p>", inReplyTo=f"{ACTOR}/statuses/1"), toot(1, "<p>Café</p>"))
 SAVED = {
     "alone": outbox(*THREAD),
