@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from html import escape
-from itertools import islice
+from itertools import filterfalse, islice
 from typing import NamedTuple
 
 from django.utils import timezone
@@ -35,6 +35,7 @@ from grpc_services.clients.remote_tweets import (
 )
 from grpc_services.domain.constants import (
     FOLLOWERS,
+    GENERAL_WARNING,
     MAX_RECIPIENTS,
     MENTIONED,
     PUBLIC,
@@ -93,18 +94,21 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
     mentions = dict(islice(_read_mentions(document), MAX_RECIPIENTS))
     attachments = list_objects(document, "attachment")
     files = [*map(_read_attachment, attachments)]
+    summary = get_prose(document, "summary")
+    # The summary of a linked type is an abstract, unless the post is sensitive.
+    has_warning = get_flag(document, "sensitive") if type in _LINKED_TYPES else bool(summary)
+    warning, abstract = (texts.from_summary(summary), "") if has_warning else ("", summary)
     if type in _LINKED_TYPES:
-        text, warning = f"{_read_title(document)}\n{url}".strip(), ""
+        text = f"{_read_title(document, abstract)}\n{url}".strip()
     else:
         text, embeds = _read_text(document, mentions, url)
-        warning = texts.from_short_html(get_prose(document, "summary"))
         files += [embed for embed in embeds if embed.url not in {file.url for file in files}]
         if not all(file.url for file in files) and url not in text:
             text = f"{text}\n{url}".strip()  # only its own page can show such an attachment
     files = [*{file.url: file for file in files if file.url}.values()][:MAX_FILES]
     if not text and not files:
-        text, warning = warning, ""
-        if not text:
+        text, has_warning = warning, False
+        if not text or is_invisible(text):
             raise Dropped("empty")
 
     addressing = document if document.get("to") or document.get("cc") else activity or {}
@@ -114,18 +118,28 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
         author_uri=author_uri,
         url=url,
         text=text[:MAX_TEXT_LENGTH],
-        content_warning=texts.as_line(warning, MAX_WARNING_LENGTH),
+        content_warning=_format_warning(warning) if has_warning else "",
         sensitive=bool(files)
         and any(get_flag(part, "sensitive") for part in (document, *attachments)),
         language=_read_language(document),
         published_ms=published_ms or to_ms(timezone.now()),
-        version=max(updated_ms, 0) if updated_ms > published_ms else 0,
+        version=_choose_version(published_ms, updated_ms, activity),
         to=_read_addressees(addressing, "to"),
         cc=_read_addressees(addressing, "cc"),
         mentions=[*mentions.items()],
         files=files,
         parent_uri=get_uri(document, "inReplyTo"),
     )
+
+
+def _choose_version(published_ms: int, updated_ms: int, activity: Json | None) -> int:
+    """Some servers write whole seconds, so an edit may have the time of the post itself.
+
+    A fetched copy ranks with such an `Update`, because one that is only a hint causes the fetch.
+    """
+    may_be_edit = activity is None or bool(get_type(activity, ["Update"]))
+    is_version = updated_ms > published_ms or (updated_ms == published_ms and may_be_edit)
+    return max(updated_ms, 0) if is_version else 0
 
 
 def _is_valid(uri: str) -> bool:
@@ -167,9 +181,16 @@ def _read_mentions(document: Json) -> Iterator[tuple[str, str]]:
             yield uri, handle or ""
 
 
-def _read_title(document: Json) -> str:
-    html = get_prose(document, "summary") or get_prose(document, "content")
-    title = get_prose(document, "name") or texts.from_short_html(html)
+def _format_warning(warning: str) -> str:
+    return texts.as_line(warning, MAX_WARNING_LENGTH) or GENERAL_WARNING
+
+
+def _read_title(document: Json, abstract: str) -> str:
+    title = (
+        get_prose(document, "name")
+        or texts.from_summary(abstract)
+        or texts.from_short_html(get_prose(document, "content"))
+    )
     return texts.as_line(title, _MAX_TITLE_LENGTH)
 
 
@@ -181,7 +202,9 @@ def _read_text(
     if get_text(document, "mediaType") == "text/plain":
         content = escape(content)
     html = texts.truncate(content, _MAX_HTML_LENGTH)
-    text = texts.from_html(html, {uri: f"@{handle}" for uri, handle in mentions.items() if handle})
+    names = {uri: handle and f"@{handle}" for uri, handle in mentions.items()}
+    hashtags = [get_text(tag, key) for tag in _list_hashtags(document) for key in ("name", "href")]
+    text = texts.from_html(html, names, hashtags)
     if len(html) < len(content):
         text += f"…\n{url}"
     paragraphs = (
@@ -193,8 +216,9 @@ def _read_text(
     )
     images = [
         _build_file(image.get("src", ""), image.get("alt", ""), is_image=True)
-        for image in html_text.list_tags(html, "img")[:MAX_FILES]
-        if "emoji" not in image.get("class", "")
+        for image in islice(
+            filterfalse(html_text.is_emoji, html_text.list_tags(html, "img")), MAX_FILES
+        )
     ]
     recordings = [
         _build_file(tag["src"], "", is_image=False)
@@ -204,13 +228,14 @@ def _read_text(
     return "\n\n".join(filter(None, paragraphs)), images + recordings
 
 
+def _list_hashtags(document: Json) -> list[Json]:
+    tags = list_objects(document, "tag")
+    return [tag for tag in tags if get_type(tag, ["Hashtag", "as:Hashtag"])]
+
+
 def _read_hashtags(document: Json) -> str:
     """Returns the hashtags as a line, for servers that do not write them into the text."""
-    names = (
-        get_text(tag, "name").removeprefix("#")
-        for tag in list_objects(document, "tag")
-        if get_type(tag, ["Hashtag", "as:Hashtag"])
-    )
+    names = (get_text(tag, "name").removeprefix("#") for tag in _list_hashtags(document))
     return " ".join(f"#{name}" for name in islice(filter(_HASHTAG.fullmatch, names), _MAX_HASHTAGS))
 
 

@@ -1,7 +1,7 @@
 """Turns the texts of other servers into bounded plain text."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 
 from common.text import html_text
 from common.text.cutting import cut
@@ -18,12 +18,17 @@ def truncate(html: str, max_length: int = _MAX_SHORT_LENGTH) -> str:
     return html_text.truncate(html, max_length=max_length, max_tags=_MAX_TAGS)
 
 
-def from_html(html: str, names: Mapping[str, str]) -> str:
-    return clean(html_text.as_text(html, names))
+def from_html(html: str, names: Mapping[str, str], hashtags: Collection[str] = ()) -> str:
+    return clean(html_text.as_text(html, names, hashtags))
 
 
 def from_short_html(html: str) -> str:
     return from_html(truncate(html), {})
+
+
+def from_summary(summary: str) -> str:
+    """Reads a post's summary, which some servers write as HTML and others as plain text."""
+    return from_short_html(html_text.escape_unknown_tags(summary[: _MAX_SHORT_LENGTH + 1]))
 
 
 def clean(text: str) -> str:

@@ -180,13 +180,15 @@ def _build_tweet(
         links=remote_files.format_links(files, post.url),
         parent_user_id=parent_user_id,
     )
+    # Some servers give every post a version with its own time. Only a change makes that an edit.
+    is_edited = post.version not in (0, post.published_ms)
     lacks_parent = bool(post.parent_url) and parent_user_id is None
     return replace(
         build_unsaved_tweet(post.user_id, content, None, {"visibility": post.visibility}),
         url=post.url,
         uri=post.uri,
         created_at=_as_past_time(post.published_ms),
-        edited_at=_as_past_time(post.version) if post.version else None,
+        edited_at=_as_past_time(post.version) if is_edited else None,
         entities=entities_of(content, mentions),
         addressed_ids=tuple(sorted(usernames)) if post.visibility == MENTIONED else None,
         parent_user_id=parent_user_id,
