@@ -65,6 +65,8 @@ class Unverified(Waiting):
     activity = models.JSONField(null=True)
     # for a GET: the user whose profile or tweet it has fetched
     fetched_user_id = models.BigIntegerField(null=True)
+    # for a GET: the fields of `federation.services.inbox.catching_up.Fetched`
+    fetched = models.JSONField(null=True)
 
 
 class KeyFetch(models.Model):

@@ -26,6 +26,7 @@ from federation.models import (
     SentFollow,
     SentLike,
     SharedTweet,
+    Unverified,
     Withdrawal,
 )
 
@@ -85,10 +86,15 @@ def forget_reposts(post_ids: Collection[int]) -> None:
 
 
 def _erase_deleted_users() -> int:
-    """Erases the users whose `Delete` was delivered or has expired. The key goes last."""
+    """Erases the users whose `Delete` was delivered or has expired. The key goes last.
+
+    A reader who waits in the pool will need a `Delete`, too.
+    """
     has_deliveries = Exists(Delivery.objects.filter(sender_id=OuterRef("user_id")))
+    fetched_ids = Unverified.objects.exclude(fetched_user_id=None).values("fetched_user_id")
+    keys = Key.objects.filter(~has_deliveries, deleted_at__isnull=False)
     count = 0
-    for key in Key.objects.filter(~has_deliveries, deleted_at__isnull=False)[:_USERS_PER_CALL]:
+    for key in keys.exclude(user_id__in=fetched_ids)[:_USERS_PER_CALL]:
         num_rows = sum(
             prune(model._base_manager.filter(**{column: key.user_id}), by=column)
             for model, column in _USER_TABLES

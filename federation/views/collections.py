@@ -76,7 +76,7 @@ def _read_own(reader: Reader, ids: Collection[int]) -> list[SharedEntry]:
     own_entries = [entry for entry in entries.get_entries(ids).values() if not entry.is_restricted]
     if not own_entries or not reader.may_read(own_entries[0]):
         return []
-    reader.record(own_entries[0].sender_id, own_entries)
+    reader.record(own_entries)
     return own_entries
 
 

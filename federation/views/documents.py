@@ -34,8 +34,9 @@ def user(request: HttpRequest, user_id: str) -> HttpResponse:
         raise no_such("user")
     if profile is None:
         raise Refused(410, "gone", "this account is deleted")
-    reader.record(id)
-    return respond(local_actors.serialize_user(profile, keys.get_public_pem(id)))
+    pem = keys.get_public_pem(id)  # a new key must exist before a deletion is noticed
+    reader.record_profile(profile)
+    return respond(local_actors.serialize_user(profile, pem))
 
 
 @for_servers("GET", "HEAD")
@@ -44,7 +45,7 @@ def note(request: HttpRequest, tweet_id: str) -> HttpResponse:
     entry = reader.get_entry(tweet_id)
     if entry.tweet.reposted_by_id:
         raise no_such("tweet")
-    reader.record(entry.sender_id, [entry])
+    reader.record([entry])
     # Mastodon completes a thread from the embedded page.
     return respond(notes.serialize_note(entry) | {"replies": serialize_replies(entry.tweet.id)})
 
@@ -53,5 +54,5 @@ def note(request: HttpRequest, tweet_id: str) -> HttpResponse:
 def activity(request: HttpRequest, tweet_id: str) -> HttpResponse:
     reader = Reader(request)
     entry = reader.get_entry(tweet_id)
-    reader.record(entry.sender_id, [entry])
+    reader.record([entry])
     return respond(activities.serialize_entry(entry))

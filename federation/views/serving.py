@@ -1,7 +1,7 @@
 """The checks that all routes for other servers share: the pause, and the rules for hosts."""
 
 import logging
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Sequence
 from functools import partial, wraps
 from typing import TypeAlias
 
@@ -20,7 +20,8 @@ from federation.protocol.signatures import BadSignature, Signature
 from federation.selectors import entries
 from federation.services import site
 from federation.services.delivery import hosts, queueing
-from federation.services.inbox import admitting
+from federation.services.inbox import admitting, catching_up
+from grpc_services.clients.sharing import LocalProfile
 from hydration.shapes import Json
 
 log = logging.getLogger(__name__)
@@ -113,8 +114,16 @@ class Reader:
             return bool(entries.find_readers(entry, [self._actor]))
         return not entry.is_restricted
 
-    def record(self, user_id: int, fetched_entries: Iterable[SharedEntry] = ()) -> None:
-        """Records what the reader gets, so that its server learns of changes and deletions."""
-        queueing.mark_shared(fetched_entries)
-        if self._signature:
-            admitting.record_fetch(self._signature, user_id)
+    def record(self, own_entries: Sequence[SharedEntry]) -> None:
+        """Records one user's entries, so that the reader's server learns of their changes."""
+        queueing.mark_shared(own_entries)
+        self._record(catching_up.describe_entries(own_entries))
+
+    def record_profile(self, profile: LocalProfile) -> None:
+        self._record(catching_up.describe_profile(profile))
+
+    def _record(self, fetched: catching_up.Fetched) -> None:
+        if self._actor:
+            catching_up.add_reader(self._actor, fetched)
+        elif self._signature:
+            admitting.record_fetch(self._signature, fetched)

@@ -16,8 +16,9 @@ from federation.protocol.signatures import Signature
 from federation.selectors import policies
 from federation.selectors.rows import find_first
 from federation.services import lanes, refusals
-from federation.services.delivery import holders, hosts
-from federation.services.inbox import pool
+from federation.services.delivery import hosts
+from federation.services.inbox import catching_up, pool
+from federation.services.inbox.catching_up import Fetched
 from hydration.shapes import Json
 
 MAX_INCOMING_PER_HOST = 10_000
@@ -91,16 +92,21 @@ def add_verified(row: Incoming) -> None:
     lanes.add(row, lanes.lane_of(Job.RECEIVE, row.signer.host, row.signer.id % LANES_PER_HOST))
 
 
-def record_fetch(signature: Signature, user_id: int) -> None:
+def record_fetch(signature: Signature, fetched: Fetched) -> None:
     """Makes the signer's host a holder of the user, once its signature is verified."""
-    if Holder.objects.filter(user_id=user_id, host=uris.host_of(signature.key_uri)).exists():
-        return
     signer, key_fetch = _find_signer_or_fetch(signature)
     if signer:
-        holders.add_host(user_id, signer)
-    elif key_fetch is None:
+        catching_up.add_reader(signer, fetched)
+        return
+    host = uris.host_of(signature.key_uri)
+    # Anybody can name a failing URL as a key, and must not take all of the host's places with it.
+    if key_fetch and not (key_fetch.has_failed and pool.is_half_empty(pool.lane_of(host).id)):
+        return
+    is_holder = Holder.objects.filter(user_id=fetched.user_id, host=host).exists()
+    if not is_holder or catching_up.list_changes(fetched):
         with suppress(Refused):
-            pool.add(signature, Unverified(fetched_user_id=user_id))
+            row = Unverified(fetched_user_id=fetched.user_id, fetched=fetched._asdict())
+            pool.add(signature, row)
 
 
 def _find_signer_or_fetch(signature: Signature) -> tuple[Actor | None, KeyFetch | None]:

@@ -3,6 +3,7 @@
 import json
 import time
 from collections.abc import Sequence
+from hashlib import sha256
 
 from django.db import connections
 
@@ -42,10 +43,10 @@ WITH pool (room) AS (
 ), request AS (
     INSERT INTO federation_unverified (
         id, lane_id, due_at, num_failures, fingerprint, key_uri, signed_text, signature, signed_at,
-        activity, fetched_user_id
+        activity, fetched_user_id, fetched
     )
     SELECT %(id)s, %(lane_id)s, %(due_at)s, 0, %(fingerprint)s, %(key_uri)s, %(signed_text)s,
-        %(signature)s, %(signed_at)s, %(activity)s, %(fetched_user_id)s
+        %(signature)s, %(signed_at)s, %(activity)s, %(fetched_user_id)s, %(fetched)s
     FROM pool WHERE room > %(reserve)s ON CONFLICT DO NOTHING
 )
 SELECT room, txid_snapshot_xmin(txid_current_snapshot()) FROM pool
@@ -56,10 +57,16 @@ _size_offset: int | None = None
 _full_until = 0.0  # by the monotonic clock
 
 
+def lane_of(host: str) -> Lane:
+    return lanes.lane_of(Job.VERIFY, host)
+
+
 def add(signature: Signature, row: Unverified) -> None:
-    lane = lanes.lane_of(Job.VERIFY, uris.host_of(signature.key_uri))
+    lane = lane_of(uris.host_of(signature.key_uri))
     row.key_uri, row.signed_text, row.signature, row.signed_at = signature
     row.fingerprint = signature.fingerprint
+    if row.fetched:  # a repeated GET may have got other tweets
+        row.fingerprint = sha256(f"{row.fingerprint} {row.fetched}".encode()).hexdigest()
     row.id, row.lane_id = new_id(), lane.id
     if connections[alias("federation")].vendor != "postgresql":
         _add_on_sqlite(row, lane)
@@ -83,6 +90,7 @@ def _try_to_add(row: Unverified, lane: Lane, lock_numbers: Sequence[int]) -> boo
         "host_limit": MAX_POOLED_PER_HOST,
         "size_offset": _size_offset,
         "activity": row.activity and json.dumps(row.activity),
+        "fetched": row.fetched and json.dumps(row.fetched),
         "host": lane.host,
         "locks": list(lock_numbers),
         "reserve": reserve,

@@ -12,9 +12,9 @@ from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.properties import get_text, get_type, get_uri
 from federation.protocol.remote_actors import ACTOR_TYPES, ActorDocument, read_actor, read_pem
 from federation.protocol.signatures import Signature
-from federation.services.delivery import holders, hosts
+from federation.services.delivery import hosts
 from federation.services.fetching import Fetcher, Task
-from federation.services.inbox import admitting, pool
+from federation.services.inbox import admitting, catching_up, pool
 from federation.services.remote import actors, refresh_queue
 from federation.services.runner import PostponedUntil, Work
 
@@ -52,10 +52,12 @@ def verify(row: Unverified, fetcher: Fetcher) -> Task[None]:
         raise
 
     # Later requests are verified at once. One transaction keeps them from overtaking these.
+    # A GET needs other services, so it waits for its turn in the lane.
+    pooled_rows = Unverified.objects.filter(lane_id=row.lane_id, key_uri=row.key_uri)
     with atomic("federation"):
         _record_fetch(row.key_uri)
         actors.store_keys(actors.get_or_create(owner), owner)
-        for pooled_row in Unverified.objects.filter(lane_id=row.lane_id, key_uri=row.key_uri):
+        for pooled_row in pooled_rows.filter(fetched_user_id=None):
             _promote(pooled_row)
 
 
@@ -111,11 +113,11 @@ def _promote(row: Unverified) -> bool:
     )
     if signer is None:
         return False
+    if fetched := catching_up.read_row(row):
+        catching_up.add_reader(signer, fetched)
     with atomic("federation"):
         hosts.record_request(signer.host)
-        if row.fetched_user_id:
-            holders.add_host(row.fetched_user_id, signer)
-        else:
+        if not fetched:
             verified_row = Incoming(
                 id=row.id,
                 fingerprint=row.fingerprint,
