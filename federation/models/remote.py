@@ -109,6 +109,9 @@ class ActorRestriction(models.Model):
 class ReceivedActivity(models.Model):
     """A `Follow`, `Like`, `Announce` or `Block`. An `Undo` may name only its id."""
 
+    # This type records that a community passes on the posts of the target's thread.
+    THREAD = "Thread"
+
     actor = models.ForeignKey(Actor, models.CASCADE, related_name="activities", db_index=False)
     uri = models.TextField()
     # The type is empty, and the target 0, if only an `Undo` with its id has arrived.
@@ -129,7 +132,10 @@ class ReceivedActivity(models.Model):
 
 
 class Withdrawal(models.Model):
-    """Keeps a late copy of a post from being stored, after its deletion or an unwanted edit."""
+    """Keeps a late copy of a post from being stored, after its deletion or an unwanted edit.
+
+    The row of a community that has removed the post keeps it from reposting the post.
+    """
 
     actor = models.ForeignKey(Actor, models.CASCADE, related_name="withdrawals", db_index=False)
     uri = models.TextField()

@@ -20,8 +20,10 @@ from hydration.shapes import Json
 _RELATION_TYPES = ("Follow", "Block")
 _UNDOABLE_TYPES = (*_RELATION_TYPES, "Like", "Announce")
 _TYPES = (*_UNDOABLE_TYPES, "Undo", "Create", "Update", "Delete", "Accept", "Reject", "Flag")
-# These two types are ours. `Update` and `Delete` concern the actor itself.
+# The following types are ours. `Update` and `Delete` concern the actor itself.
 SAVE_POST, DELETE_POST = "SavePost", "DeletePost"
+# A community has wrapped a member's `Create` or `Delete` in an `Announce`.
+WRAPPED_CREATE, WRAPPED_DELETE = "WrappedCreate", "WrappedDelete"
 _MAX_REPORTED_TWEETS = 20
 _MAX_COMMENT_LENGTH = 5000
 
@@ -64,9 +66,29 @@ def read_activity(document: Json) -> Activity:
             return _read_flag(document, Activity(type, actor_uri, uri))
     if not uri:
         raise Dropped("malformed")
-    if type == "Announce" and not _is_public(document):
-        raise Dropped("not_public")
+    if type == "Announce":
+        return _read_announce(document, Activity(type, actor_uri, uri))
     return _add_target(document, Activity(type, actor_uri, uri))
+
+
+def _read_announce(document: Json, announce: Activity) -> Activity:
+    wrapped, wrapped_type = _unwrap(document)
+    if wrapped_type == "Delete":
+        return _add_post(wrapped, announce._replace(type=WRAPPED_DELETE))
+    if wrapped_type == "Update":  # it becomes a hint, because its actor has not signed it
+        if not uris.is_foreign(uris.host_of(author_uri := get_uri(wrapped, "actor"))):
+            raise Dropped("unsupported")
+        return _read_post_change(wrapped, wrapped_type, author_uri)
+    if not _is_public(document):
+        raise Dropped("not_public")
+    announce = _add_target(document, announce)
+    return announce._replace(type=WRAPPED_CREATE) if wrapped_type else announce
+
+
+def _unwrap(announce: Json) -> tuple[Json, str]:
+    """Returns the announced object, and its type if it is an activity."""
+    object = get_object(announce, "object")
+    return object, get_type(object, (*_TYPES, "Dislike"))
 
 
 def _read_undo(undone: Json, actor_uri: str) -> Activity:
@@ -120,16 +142,23 @@ def _read_id(document: Json, actor_uri: str) -> str:
 
 
 def _add_target(document: Json, activity: Activity) -> Activity:
-    if activity.type == "Announce":  # a group announces the activities of its members
-        inner_type = get_type(inner := get_object(document, "object"), (*_TYPES, "Dislike"))
-        if inner_type not in ("", "Create"):
+    if activity.type == "Announce":
+        wrapped, wrapped_type = _unwrap(document)
+        if wrapped_type not in ("", "Create"):
             raise Dropped("unsupported")
-        document = inner if inner_type else document
-    uri = get_uri(document, "object")
+        return _add_post(wrapped if wrapped_type else document, activity)
     find_id = uris.find_user_id if activity.type in _RELATION_TYPES else uris.find_tweet_id
-    if target_id := find_id(uri):
+    if target_id := find_id(get_uri(document, "object")):
         return activity._replace(target_id=target_id)
-    if activity.type == "Announce" and uris.is_foreign(uris.host_of(uri)):
+    raise Dropped("unknown_object")
+
+
+def _add_post(document: Json, activity: Activity) -> Activity:
+    """Adds the document's object, which is a local tweet or a remote post."""
+    uri = get_uri(document, "object")
+    if target_id := uris.find_tweet_id(uri):
+        return activity._replace(target_id=target_id)
+    if uris.is_foreign(uris.host_of(uri)):
         return activity._replace(post_uri=uri)
     raise Dropped("unknown_object")
 

@@ -31,10 +31,12 @@ class SharedEntry(NamedTuple):
     # the tweet's own, or `followers` for the repost of a locked account
     visibility: str
     updated_at: datetime | None
-    # by id: the remote recipients, or the remote author of a reposted post
+    # by id: the remote recipients and the group, or the remote author of a reposted post
     actors: Mapping[int, Actor]
     # by id: the remote posts that it reposts, quotes or replies to
     remote_uris: Mapping[int, str]
+    # the community that passes on the replies in its thread; it is among `actors`, too
+    group_id: int | None = None
 
     @property
     def sender_id(self) -> int:
@@ -64,13 +66,14 @@ def serialize_note(entry: SharedEntry) -> Json:
     tweet, site = entry.tweet, settings.SITE_URL
     uri, content = tweet_uri(tweet.id), _render_content(entry)
     mentioned_ids = [id for id in tweet.recipient_ids if id in entry.usernames]
+    addressed_ids = dict.fromkeys(filter(None, (*mentioned_ids, entry.group_id)))
     note = {
         "id": uri,
         "type": "Note",
         "attributedTo": user_uri(tweet.user_id),
         "url": f"{html.profile_url(entry.usernames[tweet.user_id], site)}/{tweet.id}",
         "published": format_time(tweet.created_at),
-        **serialize_audience(entry, mentioned_ids),
+        **serialize_audience(entry, addressed_ids),
         "inReplyTo": entry.uri_of_tweet(tweet.parent_id) if tweet.parent_id else None,
         "summary": _as_summary(tweet.content_warning) or None,
         "sensitive": tweet.sensitive or bool(tweet.content_warning),

@@ -6,7 +6,7 @@ from common.fediverse.ids import tweet_uri
 from federation import permissions
 from federation.models import Actor, Follower, Key, SharedTweet
 from federation.protocol.notes import SharedEntry
-from federation.selectors import policies
+from federation.selectors import groups, policies
 from grpc_services.clients import accounts, enforcement, remote_tweets, sharing, tweets
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
@@ -42,7 +42,7 @@ def _build_entries(rows: Collection[Tweet]) -> dict[int, SharedEntry]:
     remote_uris = {row.id: row.uri for row in rows if row.uri} | remote_tweets.get_uris(
         {id for row in rows for id in (row.parent_id, row.quote_of) if id}
     )
-    return {
+    shared_entries = {
         row.entry_id: SharedEntry(
             row,
             usernames,
@@ -52,6 +52,22 @@ def _build_entries(rows: Collection[Tweet]) -> dict[int, SharedEntry]:
             remote_uris=remote_uris,
         )
         for row in rows
+    }
+    return shared_entries | _address_groups(shared_entries.values())
+
+
+def _address_groups(shared_entries: Collection[SharedEntry]) -> dict[int, SharedEntry]:
+    """Returns the unrestricted replies in the threads of communities, each with its group."""
+    replies = [
+        (entry, entry.tweet.root_id)
+        for entry in shared_entries
+        if entry.tweet.root_id and not (entry.tweet.reposted_by_id or entry.is_restricted)
+    ]
+    groups_by_root = groups.find_groups({root_id for _, root_id in replies})
+    return {
+        entry.tweet.id: entry._replace(actors={**entry.actors, group.id: group}, group_id=group.id)
+        for entry, root_id in replies
+        if (group := groups_by_root.get(root_id)) and find_readers(entry, [group])
     }
 
 

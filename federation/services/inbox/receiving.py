@@ -4,13 +4,19 @@ from common.database.queries import fetch
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.errors import Dropped
 from federation.models import Actor, Incoming, Job
-from federation.protocol.incoming import DELETE_POST, SAVE_POST, Activity
+from federation.protocol.incoming import (
+    DELETE_POST,
+    SAVE_POST,
+    WRAPPED_CREATE,
+    WRAPPED_DELETE,
+    Activity,
+)
 from federation.selectors import policies
 from federation.selectors.rows import find_first
 from federation.services import reports
 from federation.services.delivery import following
 from federation.services.fetching import Fetcher, Task
-from federation.services.inbox import receiving_posts, undoable
+from federation.services.inbox import groups, receiving_posts, undoable
 from federation.services.remote import actors, refresh_queue
 from federation.services.runner import Work
 
@@ -55,11 +61,19 @@ def _apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
             following.apply_response(actor, activity)
         case "Flag":
             reports.receive(actor, activity, key=activity.uri or row.fingerprint)
-        case "Announce" if activity.post_uri:
+        case _ if activity.post_uri:
             with receiving_posts.stepping_aside(row, activity.post_uri):
-                yield from undoable.apply(actor, activity, fetcher)
+                yield from _apply_to_target(actor, activity, fetcher)
         case _:
-            yield from undoable.apply(actor, activity, fetcher)
+            yield from _apply_to_target(actor, activity, fetcher)
+
+
+def _apply_to_target(actor: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
+    if activity.type == WRAPPED_CREATE:
+        return groups.add_post(actor, activity, fetcher)
+    if activity.type == WRAPPED_DELETE:
+        return groups.remove_post(actor, activity, fetcher)
+    return undoable.apply(actor, activity, fetcher)
 
 
 # The last retry comes after about three days.

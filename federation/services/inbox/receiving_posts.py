@@ -4,21 +4,19 @@ Their order does not matter, so one that waits for another post lets later activ
 """
 
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from datetime import timedelta
 
 from django.utils import timezone
 
-from federation.errors import Dropped, Missing, Postponed
+from federation.errors import Dropped, Postponed
 from federation.models import Actor, Incoming, SentFollow
 from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.posts import Post, read_post
-from federation.protocol.properties import get_type
 from federation.selectors.rows import find_first
 from federation.services.fetching import Fetcher, Task
 from federation.services.remote import actors, posts
-from grpc_services.clients import remote_tweets, tweets
-from grpc_services.domain.constants import PUBLIC, UNLISTED
+from grpc_services.clients import remote_tweets
 
 # A reply waits once, and this long, for a parent that may still come.
 PARENT_WAIT = timedelta(minutes=1)
@@ -108,12 +106,5 @@ def _require_wanted(post: Post, author: Actor | None) -> bool:
 
 
 def _check_deletion(activity: Activity, fetcher: Fetcher) -> Task[None]:
-    """Asks the origin. That proves nothing for a restricted post, which it never serves to us."""
-    known_post = remote_tweets.find_post(activity.post_uri)
-    rows = tweets.get_tweets([known_post.id]) if known_post else []
-    if not rows or rows[0].visibility not in (PUBLIC, UNLISTED):
+    if not (yield from posts.delete_if_gone(activity.post_uri, fetcher)):
         raise Dropped("wrong_signer")
-    with suppress(Missing):
-        if not get_type((yield from fetcher.get_document(activity.post_uri)), ["Tombstone"]):
-            raise Dropped("wrong_signer")
-    remote_tweets.delete_tweet(activity.post_uri, user_id=rows[0].user_id)

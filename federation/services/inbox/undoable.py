@@ -11,6 +11,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from common.database.transactions import atomic
+from common.fediverse.ids import tweet_uri
 from common.ids import new_id
 from federation import permissions
 from federation.errors import REFUSALS, Dropped
@@ -41,10 +42,8 @@ def apply(actor: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
                 type=activity.type, target_id=activity.target_id
             )
         raise Dropped("undone")
-    if activity.post_uri:
-        activity = activity._replace(
-            target_id=(yield from _find_reposted(actor, activity, fetcher))
-        )
+    if activity.type == "Announce":
+        activity = activity._replace(target_id=(yield from find_reposted(actor, activity, fetcher)))
     if stored and (stored.type, stored.target_id) != (activity.type, activity.target_id):
         raise Dropped("reused_id")
     profile = None if activity.post_uri else _get_concerned_user(actor, activity)
@@ -69,7 +68,12 @@ def apply(actor: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
         actor.follows.filter(user_id=activity.target_id).delete()
 
 
-def _find_reposted(actor: Actor, announce: Activity, fetcher: Fetcher) -> Task[int]:
+def find_reposted(actor: Actor, announce: Activity, fetcher: Fetcher) -> Task[int]:
+    """Returns the id of the announced tweet. An unknown remote post is fetched."""
+    if posts.is_deleted_by(actor, announce.post_uri or tweet_uri(announce.target_id)):
+        raise Dropped("undone")
+    if not announce.post_uri:
+        return announce.target_id
     if not actor.followers.exists():
         raise Dropped("unwanted")
     if actors.is_suspended(actor):

@@ -7,17 +7,19 @@ from typing import NamedTuple
 from django.conf import settings
 
 from federation import permissions
-from federation.errors import REFUSALS, Dropped, Postponed
+from federation.errors import REFUSALS, Dropped, Missing, Postponed
 from federation.models import Actor, Severity, Withdrawal
 from federation.protocol import uris
 from federation.protocol.posts import Post, read_post
+from federation.protocol.properties import get_type
 from federation.selectors import entries, policies
 from federation.services import saving
 from federation.services.fetching import Fetcher, Task
 from federation.services.remote import actors
-from grpc_services.clients import remote_tweets, sharing
+from grpc_services.clients import remote_tweets, sharing, tweets
 from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
-from grpc_services.domain.constants import MAX_RECIPIENTS, MENTIONED
+from grpc_services.clients.tweets import Tweet
+from grpc_services.domain.constants import MAX_RECIPIENTS, MENTIONED, PUBLIC, UNLISTED
 from grpc_services.domain.link_previews import list_links
 
 MAX_ANCESTORS = 20
@@ -81,6 +83,28 @@ def delete(uri: str, author: Actor) -> None:
         remote_tweets.delete_tweet(uri, user_id=author.id)
     except REFUSALS:
         raise Dropped("wrong_origin") from None
+
+
+def delete_if_gone(uri: str, fetcher: Fetcher) -> Task[bool]:
+    """Asks the origin. That proves nothing for a restricted post, which it never serves to us."""
+    if not (tweet := find_unrestricted(uri)):
+        return False
+    with suppress(Missing):
+        if not get_type((yield from fetcher.get_document(uri)), ["Tombstone"]):
+            return False
+    remote_tweets.delete_tweet(uri, user_id=tweet.user_id)
+    return True
+
+
+def find_unrestricted(uri: str) -> Tweet | None:
+    """Returns the stored post, unless it is deleted or restricted."""
+    known_post = remote_tweets.find_post(uri)
+    rows = tweets.get_tweets([known_post.id]) if known_post else []
+    return next((row for row in rows if row.visibility in (PUBLIC, UNLISTED)), None)
+
+
+def is_deleted_by(actor: Actor, uri: str) -> bool:
+    return actor.withdrawals.filter(uri=uri, version=saving.DELETED_VERSION).exists()
 
 
 def withdraw(uri: str, author: Actor, version: int) -> None:
