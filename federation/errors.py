@@ -30,7 +30,7 @@ REASONS = {
     "unknown_object": "Its user, post or follow does not exist here, or is not shared.",
     "unreachable": "The host of its post did not respond.",
     "unsupported": "This site does not support its type.",
-    "unwanted": "Nobody here follows its actor, or is addressed.",
+    "unwanted": "Nobody here is addressed, or follows its actor or the author whom it replies to.",
     "wrong_media_type": "A document was not served as ActivityPub.",
     "wrong_origin": "It claims something that belongs to another host or actor.",
     "wrong_signer": "Somebody other than its actor signed it.",

@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from federation.errors import Dropped, Postponed
 from federation.models import Actor, Incoming, SentFollow
+from federation.protocol import uris
 from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.posts import Post, read_post
 from federation.selectors.rows import find_first
@@ -52,9 +53,9 @@ def stepping_aside(row: Incoming, post_uri: str) -> Iterator[None]:
 def _save_signed(row: Incoming, post: Post, fetcher: Fetcher) -> Task[bool]:
     author, may_wait = row.signer, not row.awaited_uri
     try:
-        is_followed = _require_wanted(post, author)
+        is_wanted = _require_wanted(post, author)
         yield from actors.prepare(author, fetcher)
-        yield from posts.store(post, author, fetcher, is_wanted=is_followed, may_wait=may_wait)
+        yield from posts.store(post, author, fetcher, is_wanted=is_wanted, may_wait=may_wait)
     except posts.ParentMissing:
         due_at = timezone.now() + PARENT_WAIT
         Incoming.objects.filter(id=row.id).update(awaited_uri=post.parent_uri, due_at=due_at)
@@ -88,21 +89,34 @@ def _save_from_origin(activity: Activity, fetcher: Fetcher) -> Task[None]:
     post = read_post((yield from fetcher.get_document(activity.post_uri)))
     if post.author_uri != activity.actor_uri:
         raise Dropped("wrong_origin")
-    is_followed = _require_wanted(post, known_author)
+    is_wanted = _require_wanted(post, known_author)
     author = yield from actors.resolve(post.author_uri, fetcher)
-    yield from posts.store(post, author, fetcher, is_wanted=is_followed)
+    yield from posts.store(post, author, fetcher, is_wanted=is_wanted)
 
 
 def _require_wanted(post: Post, author: Actor | None) -> bool:
-    """Drops a post before it causes requests and accounts. Returns whether its author is followed.
+    """Drops a post before it causes requests and accounts.
 
-    A request to follow counts, because the first post may overtake the `Accept`.
+    Returns whether it is wanted because of a follow. Otherwise it must reach a member, or be known.
     """
-    if author and find_first(SentFollow, "actor_id = %(id)s", id=author.id):
+    if (author and _is_followed(author.id)) or _replies_to_followed(post):
         return True
     if not posts.concerns_member(post) and not remote_tweets.find_post(post.uri):
         raise Dropped("unwanted")
     return False
+
+
+def _is_followed(actor_id: int) -> bool:
+    """Counts a request to follow, too, because the first post may overtake the `Accept`."""
+    return find_first(SentFollow, "actor_id = %(id)s", id=actor_id) is not None
+
+
+def _replies_to_followed(post: Post) -> bool:
+    """Needs a stored parent that the reply can join, so a stranger causes no fetch of a thread."""
+    if post.is_restricted or not uris.is_foreign(uris.host_of(post.parent_uri)):
+        return False
+    parent = posts.find_unrestricted(post.parent_uri)
+    return parent is not None and _is_followed(parent.user_id)
 
 
 def _check_deletion(activity: Activity, fetcher: Fetcher) -> Task[None]:

@@ -58,6 +58,10 @@ def store(
     An ancestor or a mention that cannot be fetched is left out. With `may_wait`, a parent that may
     still come raises `ParentMissing` instead.
     """
+    # An edit keeps its place. A stranger must not make the site store a new thread with each one.
+    if not is_wanted and post.parent_uri and remote_tweets.find_post(post.uri):
+        mentions = yield from _resolve_mentions(post, author, fetcher)
+        return (yield from _save(post, author, mentions, parent_id=0, is_wanted=False))
     ancestors, parent_id = yield from _fetch_ancestors(post, author, fetcher, may_wait=may_wait)
     mentions = yield from _resolve_mentions(post, author, fetcher)
     for ancestor in reversed(ancestors):
