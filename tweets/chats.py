@@ -7,6 +7,7 @@ unread, but it is shown inside the chat.
 
 import time
 from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
 from typing import NamedTuple
 
 import orjson
@@ -21,7 +22,7 @@ from hydration.read import hydrate_tweets, load_people
 from hydration.shapes import Json
 from tweets import selectors
 from tweets.models import ChatMember
-from tweets.rules.addressing import find_unreachable
+from tweets.rules.addressing import find_undeliverable, find_unreachable
 from tweets.selectors import chats
 
 # Counting unread chats stops at this number.
@@ -115,8 +116,11 @@ def _with_people(rows: Sequence[ChatMember], viewer_id: int) -> Iterator[_Chat]:
 
 def _add_contacts(chat: _Chat, other_ids: Collection[int], viewer_id: int) -> Json:
     contacts = get_contacts(other_ids, viewer_id=viewer_id)
+    unreachable_ids = find_unreachable(contacts, chat.id)
+    with suppress(Unavailable):  # the chat stays readable, and sending checks again
+        unreachable_ids |= find_undeliverable(contacts)
     return _serialize_chats([chat], viewer_id)[0] | {
-        "unreachable_ids": list(map(str, sorted(find_unreachable(contacts, chat.id)))),
+        "unreachable_ids": list(map(str, sorted(unreachable_ids))),
         "followed_ids": [str(id) for id in sorted(contacts) if contacts[id].following],
     }
 

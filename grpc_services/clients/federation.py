@@ -1,6 +1,6 @@
 """The gRPC client of the federation service."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from functools import cache
 
@@ -39,6 +39,17 @@ def look_up_for_import(queries: Sequence[str], *, user_id: int) -> list[LookupRe
 
 def has_delivery_backlog() -> bool:
     return bool(call(stub().GetBacklog, pb.GetBacklogReq(), SERVICE).has_backlog)
+
+
+def find_undeliverable(user_ids: Collection[int]) -> set[int]:
+    """Returns the remote people to whom the rules for hosts let the site send nothing."""
+    responses = call_batches(
+        stub().FindUndeliverable,
+        lambda ids: pb.FindUndeliverableReq(user_ids=map(str, ids)),
+        user_ids,
+        SERVICE,
+    )
+    return {int(id) for response in responses for id in response.user_ids}
 
 
 @cache

@@ -45,6 +45,11 @@ class FederationStub:
                 request_serializer=grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogRes.FromString,
                 _registered_method=True)
+        self.FindUndeliverable = channel.unary_unary(
+                '/federation_service.Federation/FindUndeliverable',
+                request_serializer=grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableRes.FromString,
+                _registered_method=True)
 
 
 class FederationServicer:
@@ -66,6 +71,14 @@ class FederationServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def FindUndeliverable(self, request, context):
+        """Returns the remote people to whom the rules for hosts let the site send nothing; 1,000 ids at
+        most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_FederationServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -78,6 +91,11 @@ def add_FederationServicer_to_server(servicer, server):
                     servicer.GetBacklog,
                     request_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogRes.SerializeToString,
+            ),
+            'FindUndeliverable': grpc.unary_unary_rpc_method_handler(
+                    servicer.FindUndeliverable,
+                    request_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -135,6 +153,33 @@ class Federation:
             '/federation_service.Federation/GetBacklog',
             grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogReq.SerializeToString,
             grpc__services_dot_generated_dot_federation__service__pb2.GetBacklogRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def FindUndeliverable(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/federation_service.Federation/FindUndeliverable',
+            grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableReq.SerializeToString,
+            grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -39,6 +39,10 @@ class FederationStub:
     """
     GetBacklog: _grpc.UnaryUnaryMultiCallable[_federation_service_pb2.GetBacklogReq, _federation_service_pb2.GetBacklogRes]
     """Returns whether deliveries to other servers are overdue, so that bulk work should wait."""
+    FindUndeliverable: _grpc.UnaryUnaryMultiCallable[_federation_service_pb2.FindUndeliverableReq, _federation_service_pb2.FindUndeliverableRes]
+    """Returns the remote people to whom the rules for hosts let the site send nothing; 1,000 ids at
+    most.
+    """
 
 @_typing.type_check_only
 class FederationAsyncStub(FederationStub):
@@ -51,6 +55,10 @@ class FederationAsyncStub(FederationStub):
     """
     GetBacklog: _aio.UnaryUnaryMultiCallable[_federation_service_pb2.GetBacklogReq, _federation_service_pb2.GetBacklogRes]  # type: ignore[assignment]
     """Returns whether deliveries to other servers are overdue, so that bulk work should wait."""
+    FindUndeliverable: _aio.UnaryUnaryMultiCallable[_federation_service_pb2.FindUndeliverableReq, _federation_service_pb2.FindUndeliverableRes]  # type: ignore[assignment]
+    """Returns the remote people to whom the rules for hosts let the site send nothing; 1,000 ids at
+    most.
+    """
 
 class FederationServicer(metaclass=_abc_1.ABCMeta):
     """Finds people and posts on other servers. Ids are decimal strings."""
@@ -72,5 +80,15 @@ class FederationServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_federation_service_pb2.GetBacklogRes, _abc.Awaitable[_federation_service_pb2.GetBacklogRes]]:
         """Returns whether deliveries to other servers are overdue, so that bulk work should wait."""
+
+    @_abc_1.abstractmethod
+    def FindUndeliverable(
+        self,
+        request: _federation_service_pb2.FindUndeliverableReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_federation_service_pb2.FindUndeliverableRes, _abc.Awaitable[_federation_service_pb2.FindUndeliverableRes]]:
+        """Returns the remote people to whom the rules for hosts let the site send nothing; 1,000 ids at
+        most.
+        """
 
 def add_FederationServicer_to_server(servicer: FederationServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

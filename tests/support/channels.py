@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from grpc_services import channels
-from grpc_services.clients import accounts, media, moderation, notifications, tweets
+from grpc_services.clients import accounts, federation, media, moderation, notifications, tweets
 
 # This process holds the port and does not listen on it, so connections are refused.
 _RESERVED_SOCKET = socket.socket()
@@ -27,7 +27,7 @@ def network(port: int) -> dict[str, str]:
 def reset_channels() -> None:
     """Makes clients build new channels, so that changed settings take effect."""
     channels.channel.cache_clear()
-    for client in (accounts, tweets, notifications, media, moderation):
+    for client in (accounts, tweets, notifications, media, moderation, federation):
         client.stub.cache_clear()
 
 

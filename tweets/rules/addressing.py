@@ -9,6 +9,7 @@ from common.chat_ids import chat_id_of
 from common.errors import Invalid
 from common.fediverse.handles import is_foreign
 from common.text.mentions import find_at_words
+from grpc_services.clients import federation
 from grpc_services.clients.contacts import Contact, get_contacts
 from grpc_services.clients.tweets import MENTIONED, Tweet
 from tweets import permissions
@@ -98,13 +99,24 @@ def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
     }
 
 
+def find_undeliverable(contacts: Mapping[int, Contact]) -> set[int]:
+    """Returns the remote contacts to whom the rules for hosts let this site send nothing.
+
+    This concerns only the messages of members. It makes no call unless a contact is remote.
+    """
+    remote_ids = [id for id, contact in contacts.items() if contact.is_remote]
+    return federation.find_undeliverable(remote_ids) if remote_ids and settings.FEDERATES else set()
+
+
 def _find_unreachable_recipients(
     message: Tweet, current_contacts: Mapping[int, Contact], known_ids: Collection[int] = ()
 ) -> set[int]:
-    # An edit may keep an existing recipient who has since been suspended. It still must not start a
-    # chat with a user who refuses new chats.
+    # An edit may keep an existing recipient who has since been suspended, or whose host is no
+    # longer allowed. It still must not start a chat with a user who refuses new chats.
     contacts = {
         id: replace(contact, is_gone=False) if id in known_ids else contact
         for id, contact in current_contacts.items()
     }
-    return find_unreachable(contacts, chat_id_of([message.user_id, *message.recipient_ids]))
+    new_contacts = {id: contact for id, contact in contacts.items() if id not in known_ids}
+    chat_id = chat_id_of([message.user_id, *message.recipient_ids])
+    return find_unreachable(contacts, chat_id) | find_undeliverable(new_contacts)

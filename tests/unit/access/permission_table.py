@@ -378,6 +378,7 @@ media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found     
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
 federation_service.Federation/LookUpForImport      UNAUTHENTICATED none none none none
 federation_service.Federation/GetBacklog           UNAUTHENTICATED none none none none
+federation_service.Federation/FindUndeliverable    UNAUTHENTICATED none none none none
 notification_service.Notification/FindAddressed    UNAUTHENTICATED found none none none
 notification_service.Notification/GetOwnData       UNAUTHENTICATED none none none none
 notification_service.Notification/GetUnread        UNAUTHENTICATED found none none none
