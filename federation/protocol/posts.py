@@ -27,11 +27,13 @@ from federation.protocol.properties import (
     list_objects,
 )
 from grpc_services.clients.remote_tweets import (
+    MAX_CONTENT_LENGTH,
     MAX_FILES,
     MAX_TEXT_LENGTH,
     MAX_URL_LENGTH,
     MAX_WARNING_LENGTH,
     RemoteFile,
+    format_cut,
 )
 from grpc_services.domain.constants import (
     FOLLOWERS,
@@ -50,6 +52,7 @@ POST_TYPES = ("Note", "Question", *_LINKED_TYPES)
 PUBLIC_NAMES = (uris.EVERYONE, "as:Public", "Public")
 _QUOTE_PROPERTIES = ("quote", "quoteUrl", "quoteUri", "_misskey_quote")
 _MAX_HTML_LENGTH = 40_000
+_MAX_PUBLIC_TEXT_LENGTH = 2 * MAX_CONTENT_LENGTH  # only a direct message needs `MAX_TEXT_LENGTH`
 _MAX_TITLE_LENGTH = 300
 _MAX_HASHTAGS = 10
 _HASHTAG = re.compile(r"(?!\d+$)\w{1,50}")
@@ -113,19 +116,23 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
 
     addressing = document if document.get("to") or document.get("cc") else activity or {}
     published_ms, updated_ms = _read_time(document, "published"), _read_time(document, "updated")
+    to, cc = _read_addressees(addressing, "to"), _read_addressees(addressing, "cc")
+    max_length = _MAX_PUBLIC_TEXT_LENGTH if uris.EVERYONE in (*to, *cc) else MAX_TEXT_LENGTH
+    if len(text) > max_length:
+        text = text[: max_length - len(format_cut(url))] + format_cut(url)
     return Post(
         uri=uri,
         author_uri=author_uri,
         url=url,
-        text=text[:MAX_TEXT_LENGTH],
+        text=text,
         content_warning=_format_warning(warning) if has_warning else "",
         sensitive=bool(files)
         and any(get_flag(part, "sensitive") for part in (document, *attachments)),
         language=_read_language(document),
         published_ms=published_ms or to_ms(timezone.now()),
         version=_choose_version(published_ms, updated_ms, activity),
-        to=_read_addressees(addressing, "to"),
-        cc=_read_addressees(addressing, "cc"),
+        to=to,
+        cc=cc,
         mentions=[*mentions.items()],
         files=files,
         parent_uri=get_uri(document, "inReplyTo"),
@@ -206,7 +213,7 @@ def _read_text(
     hashtags = [get_text(tag, key) for tag in _list_hashtags(document) for key in ("name", "href")]
     text = texts.from_html(html, names, hashtags)
     if len(html) < len(content):
-        text += f"…\n{url}"
+        text += format_cut(url)
     paragraphs = (
         texts.as_line(get_prose(document, "name"), _MAX_TITLE_LENGTH),
         "" if is_invisible(text) else text,
@@ -270,7 +277,7 @@ def _read_attachment(attachment: Json) -> RemoteFile:
 
 
 def _build_file(url: str, alt: str, *, is_image: bool) -> RemoteFile:
-    alt = cut(texts.clean(alt[:MAX_TEXT_LENGTH]), MAX_ALT_LENGTH)
+    alt = cut(texts.clean(alt[:_MAX_PUBLIC_TEXT_LENGTH]), MAX_ALT_LENGTH)
     return RemoteFile(uris.find_url(url) or "", alt, is_image)
 
 

@@ -9,9 +9,10 @@ from grpc_services.domain.constants import Visibility
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
 
-# A stored post has at most this many characters. Longer ones would overflow the batches of gRPC.
-MAX_CONTENT_LENGTH = 2000
-MAX_TEXT_LENGTH = 2 * MAX_CONTENT_LENGTH  # before the tweets service cuts it
+# These limits are in characters. `tweets.TWEETS_PER_CALL` depends on them.
+MAX_CONTENT_LENGTH = 2000  # of a stored post
+MAX_REMOTE_MESSAGE_LENGTH = 5000  # GoToSocial's usual limit; the links to attachments come on top
+MAX_TEXT_LENGTH = 2 * MAX_REMOTE_MESSAGE_LENGTH  # before the tweets service cuts it
 MAX_WARNING_LENGTH = 100
 MAX_URL_LENGTH = 500  # of a post
 MAX_FILES = 16
@@ -60,6 +61,11 @@ class KnownPost(NamedTuple):
 
 POST = Mapper(RemotePost, pb.RemotePostStruct)
 KNOWN_POST = Mapper(KnownPost, pb.KnownPostStruct)
+
+
+def format_cut(url: str) -> str:
+    """Returns what stands in a post's text where federation has cut it. `url` is its page."""
+    return f"…\n{url}"
 
 
 def save_tweet(post: RemotePost) -> int:

@@ -8,6 +8,8 @@ from grpc_services.clients.calls import call_batches
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
 
+_TWEETS_PER_CALL = 10  # each has up to 20 versions, of up to 50 kB with their alt texts
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EarlierVersion:
@@ -33,6 +35,7 @@ def get_earlier_versions(
         lambda ids: _request(ids, viewer_id),
         tweet_ids,
         tweets.SERVICE,
+        size=_TWEETS_PER_CALL,
     )
     versions: dict[int, list[EarlierVersion]] = {}
     for response in responses:
