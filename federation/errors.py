@@ -18,7 +18,7 @@ REASONS = {
     "malformed": "It lacks a valid id, or a document is not a JSON object.",
     "not_found": "A document does not exist on its host.",
     "not_permitted": "A block, a suspension or a setting forbids it.",
-    "not_public": "The repost is not public.",
+    "not_public": "The repost is neither public, nor for the followers of a locked account.",
     "reports_rejected": "The rule for its domain rejects reports.",
     "reused_id": "An earlier activity had the same id.",
     "too_large": "A document is too large.",

@@ -120,6 +120,8 @@ class ReceivedActivity(models.Model):
     target_id = models.BigIntegerField()
     # An undone activity keeps its row for a week, so that a late copy has no effect.
     undone_at = models.DateTimeField(null=True, db_index=True)
+    # it is an `Announce` for the actor's followers only
+    is_restricted = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         constraints = (

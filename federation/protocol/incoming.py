@@ -24,12 +24,16 @@ _TYPES = (*_UNDOABLE_TYPES, "Undo", "Create", "Update", "Delete", "Accept", "Rej
 SAVE_POST, DELETE_POST = "SavePost", "DeletePost"
 # A community has wrapped a member's `Create` or `Delete` in an `Announce`.
 WRAPPED_CREATE, WRAPPED_DELETE = "WrappedCreate", "WrappedDelete"
+RESTRICTED_ANNOUNCE = "RestrictedAnnounce"  # it does not address everyone
 _MAX_REPORTED_TWEETS = 20
 _MAX_COMMENT_LENGTH = 5000
 
 
 class Activity(NamedTuple):
-    """The parts of an activity that the site uses. A new field needs a default for stored rows."""
+    """The parts of an activity that the site uses.
+
+    Release 0.5.0 cannot read a stored activity with a new field.
+    """
 
     type: str
     actor_uri: str
@@ -38,7 +42,8 @@ class Activity(NamedTuple):
     # For an `Undo`, the other fields describe the undone activity, as far as they are known.
     is_undone: bool = False
     post_uri: str = ""  # a post on another server
-    post: Json | None = None  # the fields of `Post`, if the activity contains it
+    # the fields of `Post`, if the activity contains it; for a restricted `Announce`, only `to`
+    post: Json | None = None
     follow_id: int = 0  # the `SentFollow` that an `Accept` or a `Reject` names, if any
     # Only a `Flag` has these.
     tweet_ids: Sequence[int] = ()
@@ -79,10 +84,17 @@ def _read_announce(document: Json, announce: Activity) -> Activity:
         if not uris.is_foreign(uris.host_of(author_uri := get_uri(wrapped, "actor"))):
             raise Dropped("unsupported")
         return _read_post_change(wrapped, wrapped_type, author_uri)
-    if not _is_public(document):
+    addressees = [
+        get_text(to, "id") for name in ("to", "cc") for to in list_objects(document, name)
+    ]
+    if any(uri in PUBLIC_NAMES for uri in addressees):
+        announce = _add_target(document, announce)
+        return announce._replace(type=WRAPPED_CREATE) if wrapped_type else announce
+    # Only the worker knows which of these ids is the collection of the actor's followers.
+    own_uris = [uri for uri in addressees if uris.host_of(uri) == uris.host_of(announce.actor_uri)]
+    if wrapped_type or not own_uris:
         raise Dropped("not_public")
-    announce = _add_target(document, announce)
-    return announce._replace(type=WRAPPED_CREATE) if wrapped_type else announce
+    return _add_target(document, announce)._replace(type=RESTRICTED_ANNOUNCE, post={"to": own_uris})
 
 
 def _unwrap(announce: Json) -> tuple[Json, str]:
@@ -161,8 +173,3 @@ def _add_post(document: Json, activity: Activity) -> Activity:
     if uris.is_foreign(uris.host_of(uri)):
         return activity._replace(post_uri=uri)
     raise Dropped("unknown_object")
-
-
-def _is_public(document: Json) -> bool:
-    addressees = [*list_objects(document, "to"), *list_objects(document, "cc")]
-    return any(addressee.get("id") in PUBLIC_NAMES for addressee in addressees)

@@ -16,12 +16,12 @@ from common.ids import new_id
 from federation import permissions
 from federation.errors import REFUSALS, Dropped
 from federation.models import Actor, Delivery, Key, Kind, ReceivedActivity
-from federation.protocol.incoming import Activity
+from federation.protocol.incoming import RESTRICTED_ANNOUNCE, Activity
 from federation.selectors import entries
 from federation.selectors.entries import has_ever_shared
 from federation.services.delivery import following, holders, queueing, relations
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, posts
+from federation.services.remote import actors, locked_reposts, posts
 from grpc_services.clients import remote_people, remote_tweets, sharing, tweets
 from grpc_services.clients.remote_people import RelationKind
 from grpc_services.clients.sharing import LocalProfile
@@ -34,6 +34,9 @@ _REACTIONS: dict[str, tweets.ReactionKind] = {"Like": "like", "Announce": "repos
 
 
 def apply(actor: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
+    if is_restricted := activity.type == RESTRICTED_ANNOUNCE:
+        locked_reposts.require_locked(actor, activity)
+        activity = activity._replace(type="Announce")
     stored = actor.activities.filter(uri=activity.uri).first()
     if stored and stored.undone_at:
         if not stored.type:
@@ -59,13 +62,15 @@ def apply(actor: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
         others = _select_current(actor, activity).exclude(uri=activity.uri)
         if activity.type == "Follow" or others.count() >= _MAX_CURRENT:
             others.update(undone_at=timezone.now())
-        _store(actor, activity, undone_at=None)
+        _store(actor, activity, is_restricted=is_restricted)
         if profile:
             holders.add_host(profile.user.id, actor)
     if profile and activity.type == "Follow":
         _add_follower(actor, activity, profile)
     elif activity.type == "Block":  # its sender has ended the follow, and needs no `Reject`
         actor.follows.filter(user_id=activity.target_id).delete()
+    elif is_restricted:  # another worker may have unlocked the account before the row existed
+        locked_reposts.end_if_unlocked(actor)
 
 
 def find_reposted(actor: Actor, announce: Activity, fetcher: Fetcher) -> Task[int]:
@@ -177,7 +182,7 @@ def _select_current(actor: Actor, activity: Activity) -> QuerySet[ReceivedActivi
     return actor.activities.filter(type=activity.type, target_id=activity.target_id, undone_at=None)
 
 
-def _store(actor: Actor, activity: Activity, *, undone_at: datetime | None) -> None:
-    values = {"type": activity.type, "target_id": activity.target_id, "undone_at": undone_at}
+def _store(actor: Actor, activity: Activity, **columns: datetime | bool) -> None:
+    values = {"type": activity.type, "target_id": activity.target_id, **columns}
     row = ReceivedActivity(actor=actor, uri=activity.uri, **values)
     ReceivedActivity.objects.bulk_create([row], ignore_conflicts=True)

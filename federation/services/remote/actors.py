@@ -14,7 +14,7 @@ from federation.protocol.remote_actors import ActorDocument, read_actor
 from federation.selectors import policies
 from federation.services.delivery import holders
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import refresh_queue, restricting
+from federation.services.remote import locked_reposts, refresh_queue, restricting
 from grpc_services.clients import enforcement, remote_people
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.remote_people import RemoteProfile
@@ -154,6 +154,7 @@ def _save_account(actor: Actor, handle: str) -> None:
     owner_ids = set(enforcement.find_user_ids([handle]).values())
     for former_owner in Actor.objects.filter(id__in=owner_ids - {actor.id}):
         refresh_queue.queue_check(former_owner, Refresh.Subject.PROFILE)  # it may have a new handle
+    locked_reposts.end_if_unlocked(actor)
     remote_people.save_user(profile, user_id=actor.id, handle=handle)
     actor.handle = handle
     if not Actor.objects.filter(id=actor.id).update(handle=handle):  # it was deleted meanwhile

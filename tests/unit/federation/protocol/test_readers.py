@@ -175,7 +175,7 @@ def test_an_activity_is_read(changes, activity):
         ({"object": THIRD}, "unknown_object"),
         ({"object": ALICE}, "unknown_object"),
         ({"object": TWEET + "9" * 30}, "unknown_object"),
-        ({"type": "Announce", "to": f"{DORA}/followers"}, "not_public"),
+        ({"type": "Announce", "to": [ALICE, THIRD]}, "not_public"),
         ({"type": "Create"}, "wrong_origin"),
         ({"type": "Move"}, "unsupported"),
         ({"type": "Delete", "object": THIRD}, "wrong_origin"),
