@@ -41,7 +41,8 @@ class Activity(NamedTuple):
     target_id: int = 0  # a local user or tweet
     # For an `Undo`, the other fields describe the undone activity, as far as they are known.
     is_undone: bool = False
-    post_uri: str = ""  # a post on another server
+    # a post on another server, or a local user's profile, which the worker turns into `target_id`
+    post_uri: str = ""
     # the fields of `Post`, if the activity contains it; for a restricted `Announce`, only `to`
     post: Json | None = None
     follow_id: int = 0  # the `SentFollow` that an `Accept` or a `Reject` names, if any
@@ -129,18 +130,19 @@ def _read_post_change(document: Json, type: str, actor_uri: str) -> Activity:
 def _read_response(follow: Json, type: str, actor_uri: str) -> Activity:
     """Finds the `Follow` by its id, or else by its sender, since some servers make up a new id."""
     user_id, follow_id = uris.find_follow(get_text(follow, "id"))
-    if not follow_id:
-        is_follow = get_type(follow, ["Follow"]) and get_uri(follow, "object") == actor_uri
-        user_id = uris.find_user_id(get_uri(follow, "actor")) if is_follow else None
-    if user_id is None:
+    if user_id and follow_id:
+        return Activity(type, actor_uri, target_id=user_id, follow_id=follow_id)
+    if not get_type(follow, ["Follow"]) or get_uri(follow, "object") != actor_uri:
         raise Dropped("unknown_object")
-    return Activity(type, actor_uri, target_id=user_id, follow_id=follow_id or 0)
+    return _add_user(get_uri(follow, "actor"), Activity(type, actor_uri))
 
 
 def _read_flag(document: Json, flag: Activity) -> Activity:
     object_uris = [get_text(object, "id") for object in list_objects(document, "object")]
+    user_uris = (uri for uri in object_uris if uris.find_user_id(uri) or uris.find_username(uri))
+    if user_uri := next(filter(uris.find_url, user_uris), None):
+        flag = _add_user(user_uri, flag)
     return flag._replace(
-        target_id=next(filter(None, map(uris.find_user_id, object_uris)), 0),
         tweet_ids=[*filter(None, map(uris.find_tweet_id, object_uris))][:_MAX_REPORTED_TWEETS],
         comment=texts.clean(get_prose(document, "content")[:_MAX_COMMENT_LENGTH]),
     )
@@ -159,9 +161,18 @@ def _add_target(document: Json, activity: Activity) -> Activity:
         if wrapped_type not in ("", "Create"):
             raise Dropped("unsupported")
         return _add_post(wrapped if wrapped_type else document, activity)
-    find_id = uris.find_user_id if activity.type in _RELATION_TYPES else uris.find_tweet_id
-    if target_id := find_id(get_uri(document, "object")):
+    if activity.type in _RELATION_TYPES:
+        return _add_user(get_uri(document, "object"), activity)
+    if target_id := uris.find_tweet_id(get_uri(document, "object")):
         return activity._replace(target_id=target_id)
+    raise Dropped("unknown_object")
+
+
+def _add_user(uri: str, activity: Activity) -> Activity:
+    if target_id := uris.find_user_id(uri):
+        return activity._replace(target_id=target_id)
+    if uris.find_username(uri):
+        return activity._replace(post_uri=uri)
     raise Dropped("unknown_object")
 
 

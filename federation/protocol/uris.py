@@ -12,6 +12,7 @@ from common.fediverse.handles import is_handle
 from common.fediverse.ids import tweet_uri, user_uri
 from common.ids import parse_id
 from common.memoizing import memoize_small
+from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from federation.models import SITE_ID
 
 EVERYONE = "https://www.w3.org/ns/activitystreams#Public"
@@ -52,7 +53,17 @@ def find_user_id(uri: str) -> int | None:
     return _find_id(uri, user_uri(""))
 
 
+def find_username(url: str) -> str | None:
+    """Returns the local user's name, in lower case, if the URL is that of a profile here."""
+    profile = parse_profile_url(url) if "/@" in url else None
+    is_local = profile and profile.host == own_host() and not is_handle(profile.username)
+    return profile.username.lower() if profile and is_local else None
+
+
 def find_tweet_id(uri: str) -> int | None:
+    """Reads a tweet's id for other servers, or the URL of its page."""
+    if (page := parse_tweet_url(uri)) and page.host == own_host():
+        return page.tweet_id
     return _find_id(uri, tweet_uri(""))
 
 

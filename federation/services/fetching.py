@@ -51,6 +51,13 @@ class Fetcher:
             raise Dropped("wrong_origin")
         return document
 
+    def get_document_of_page(self, url: str) -> Task[Json]:
+        """Returns the document for an id or a page. Only the copy at its own id can be trusted."""
+        document, is_at_own_id = yield from self.get_any_document(url)
+        return (
+            document if is_at_own_id else (yield from self.get_document(get_text(document, "id")))
+        )
+
     def get_any_document(self, url: str) -> Task[tuple[Json, bool]]:
         """Returns a document, and whether it is at its own id. Only then can it be trusted."""
         final_url, response = yield from self._get(url, _ACCEPT, settings.MAX_ACTIVITY_BYTES)

@@ -17,7 +17,7 @@ from federation.services import reports
 from federation.services.delivery import following
 from federation.services.fetching import Fetcher, Task
 from federation.services.inbox import groups, receiving_posts, undoable
-from federation.services.remote import actors, refresh_queue
+from federation.services.remote import actors, profile_urls, refresh_queue
 from federation.services.runner import Work
 
 _IS_EARLIER = "signer_id = %(signer_id)s AND awaited_uri = '' AND id < %(id)s ORDER BY id"
@@ -40,7 +40,7 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
         if not (yield from receiving_posts.apply(row, activity, fetcher)):
             return
     elif activity.actor_uri == actor.uri:
-        yield from _apply(row, activity, fetcher)
+        yield from _apply(row, profile_urls.resolve_target(activity), fetcher)
     else:
         refresh_queue.follow_hint(activity)
         raise Dropped("wrong_signer")

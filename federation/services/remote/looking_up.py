@@ -4,7 +4,7 @@ from common.fediverse.handles import is_handle
 from federation.errors import Missing
 from federation.models import Actor, Job, Lookup
 from federation.protocol.posts import POST_TYPES, read_post
-from federation.protocol.properties import get_text, get_type
+from federation.protocol.properties import get_type
 from federation.protocol.remote_actors import read_actor
 from federation.services.fetching import Fetcher, Task
 from federation.services.remote import actors, posts
@@ -28,7 +28,7 @@ def look_up_handle(handle: str, fetcher: Fetcher) -> Task[Actor]:
     _, actor_uris = yield from fetcher.get_webfinger(handle)
     if not actor_uris:
         raise Missing(is_gone=False)
-    document = yield from _fetch(actor_uris[0], fetcher)
+    document = yield from fetcher.get_document_of_page(actor_uris[0])
     return (yield from _store_person(document, fetcher))
 
 
@@ -36,18 +36,12 @@ def look_up_url(url: str, fetcher: Fetcher) -> Task[tuple[int, int | None]]:
     """Returns the id of the person or the author, and that of the post."""
     if known_post := remote_tweets.find_post(url):
         return known_post.user_id, known_post.id
-    document = yield from _fetch(url, fetcher)
+    document = yield from fetcher.get_document_of_page(url)
     if not get_type(document, POST_TYPES):
         return (yield from _store_person(document, fetcher)).id, None
     post = read_post(document)
     author = yield from actors.resolve(post.author_uri, fetcher)
     return author.id, (yield from posts.store(post, author, fetcher, is_wanted=True))
-
-
-def _fetch(url: str, fetcher: Fetcher) -> Task[Json]:
-    """Returns the document behind a page. Only the copy at its own id can be trusted."""
-    document, is_at_own_id = yield from fetcher.get_any_document(url)
-    return document if is_at_own_id else (yield from fetcher.get_document(get_text(document, "id")))
 
 
 def _store_person(document: Json, fetcher: Fetcher) -> Task[Actor]:

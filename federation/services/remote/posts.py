@@ -15,7 +15,7 @@ from federation.protocol.properties import get_type
 from federation.selectors import entries, policies
 from federation.services import saving
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors
+from federation.services.remote import actors, profile_urls
 from grpc_services.clients import remote_tweets, sharing, tweets
 from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
 from grpc_services.clients.tweets import Tweet
@@ -39,13 +39,14 @@ def find_or_fetch(uri: str, fetcher: Fetcher) -> Task[int]:
     """Returns the id of the post, which may be deleted. An unknown one is fetched and stored."""
     if known_post := remote_tweets.find_post(uri):
         return known_post.id
-    post = read_post((yield from fetcher.get_document(uri)))
+    post = read_post((yield from fetcher.get_document_of_page(uri)))
     author = yield from actors.resolve(post.author_uri, fetcher)
     return (yield from store(post, author, fetcher, is_wanted=True))
 
 
 def concerns_member(post: Post) -> bool:
     """Returns whether the post addresses or answers a local user who shares with other servers."""
+    post = profile_urls.resolve_addressees(post)
     addressees = (*post.to, *post.cc) if post.is_restricted else ()
     return bool(_find_members([*dict(post.mentions), *addressees]) or _find_local_parent(post))
 
@@ -135,10 +136,14 @@ def _fetch_ancestors(
                 return ancestors, known_post.id
             if len(ancestors) == MAX_ANCESTORS or actors.is_suspended(author):
                 break
-            post = read_post((yield from fetcher.get_document(uri)))
+            post = read_post((yield from fetcher.get_document_of_page(uri)))
+            if post.uri in seen_uris:
+                break
+            if post.uri != uri and (known_post := remote_tweets.find_post(post.uri)):
+                return ancestors, known_post.id
             author = yield from actors.resolve(post.author_uri, fetcher)
             ancestors.append(_Ancestor(post, author))
-            seen_uris.add(uri)
+            seen_uris |= {uri, post.uri}
     except (Dropped, Postponed) as error:
         if known_post := remote_tweets.find_post(uri):  # another lane has stored it meanwhile
             return ancestors, known_post.id
@@ -154,6 +159,7 @@ def _find_local_parent(post: Post) -> int:
 
 
 def _resolve_mentions(post: Post, author: Actor, fetcher: Fetcher) -> Task[list[RemoteMention]]:
+    post = profile_urls.resolve_addressees(post)
     names, addressees = dict(post.mentions), (*post.to, *post.cc)
     if addressees and post.find_visibility(author.followers_uri) == MENTIONED:
         # A message may name somebody who is not meant to read it, and need not name its readers.
