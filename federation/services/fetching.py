@@ -16,7 +16,7 @@ from common.fediverse.ids import MEDIA_TYPE
 from common.outgoing import client as outgoing
 from federation.errors import Dropped, Missing, Postponed, UrlFailed
 from federation.models import SITE_ID
-from federation.protocol import properties, signatures, uris
+from federation.protocol import host_meta, properties, signatures, uris
 from federation.protocol.properties import get_text
 from federation.protocol.remote_actors import read_webfinger
 from federation.selectors import policies
@@ -31,6 +31,8 @@ MAX_REQUESTS = 50
 MAX_REDIRECTS = 3
 MAX_SECONDS = 60.0  # for all requests of one row
 _ACCEPT_IMAGE = "image/*"
+_ACCEPT_JRD, _ACCEPT_XRD = "application/jrd+json, application/json", "application/xrd+xml"
+_MAX_HOST_META_BYTES = 20_000
 _PROFILE = "https://www.w3.org/ns/activitystreams"
 _ACCEPT = f'{MEDIA_TYPE}, application/ld+json; profile="{_PROFILE}"'
 
@@ -67,10 +69,25 @@ class Fetcher:
         return document, uris.find_url(get_text(document, "id")) == final_url
 
     def get_webfinger(self, handle: str) -> Task[tuple[str | None, list[str]]]:
-        url = f"https://{handle.partition('@')[2]}/.well-known/webfinger?resource=acct:{handle}"
-        accept = "application/jrd+json, application/json"
-        _, response = yield from self._get(url, accept, settings.MAX_ACTIVITY_BYTES)
+        """Asks the handle's host. If that has no WebFinger, its `host-meta` may name another."""
+        host, resource = handle.partition("@")[2], f"acct:{handle}"
+        url = f"https://{host}/.well-known/webfinger?resource={resource}"
+        try:
+            _, response = yield from self._get(url, _ACCEPT_JRD, settings.MAX_ACTIVITY_BYTES)
+        except Missing as error:
+            other_url = None if error.is_gone else (yield from self._ask_host_meta(host, resource))
+            if not other_url or other_url == url:
+                raise
+            _, response = yield from self._get(other_url, _ACCEPT_JRD, settings.MAX_ACTIVITY_BYTES)
         return read_webfinger(properties.parse(response.body))
+
+    def _ask_host_meta(self, host: str, resource: str) -> Task[str | None]:
+        url = f"https://{host}/.well-known/host-meta"
+        try:
+            _, response = yield from self._get(url, _ACCEPT_XRD, _MAX_HOST_META_BYTES)
+        except (Dropped, UrlFailed):
+            return None
+        return uris.find_url(host_meta.find_webfinger_url(response.body, resource))
 
     def get_image(self, url: str, max_bytes: int = MAX_AVATAR_BYTES) -> Task[bytes]:
         _, response = yield from self._get(url, _ACCEPT_IMAGE, max_bytes)
