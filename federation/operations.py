@@ -10,11 +10,12 @@ from django.conf import settings
 from common.errors import Invalid, NotFound, TooMany, Unavailable
 from common.http import waiting
 from common.ids import require_id
-from federation.models import Job, Lookup
+from federation.models import Actor, Job, Lookup, Refresh
 from federation.protocol import uris
 from federation.selectors import policies
-from federation.serializers import LookupBody, LookupQuery, LookupResponse
+from federation.serializers import CheckBody, LookupBody, LookupQuery, LookupResponse
 from federation.services import lanes, site
+from federation.services.remote import refresh_queue
 from grpc_services.clients import tweets
 from hydration.shapes import Json
 from operations.declaring import SignedIn, operation
@@ -74,6 +75,14 @@ def poll_lookup(caller: SignedIn, lookup_id: str) -> Json:
     return _read(caller, lookup_id)
 
 
+@operation("POST", internal=True, scope="read", is_counted=False, body=CheckBody)
+def check_person(caller: SignedIn, user_id: str) -> None:
+    """Has the worker read a remote person again, once an hour at most."""
+    actor = Actor.objects.filter(id=require_id(user_id, "user")).first()
+    if actor and site.is_active():
+        refresh_queue.queue_check(actor, Refresh.Subject.PROFILE)
+
+
 def _read(caller: SignedIn, lookup_id: str) -> Json:
     row = Lookup.objects.filter(
         id=require_id(lookup_id, "look-up"), user_id=caller.viewer_id
@@ -100,6 +109,12 @@ def find_remote(query: str) -> LookupResult:
         for result in _wait_for([start_lookup(query=query)["lookup_id"]]):
             return result
     return LookupResult()
+
+
+def check_found_person(user_id: str) -> None:
+    """Follows a member's search for a known handle, which may have passed to another account."""
+    with suppress(Unavailable):
+        check_person(user_id=user_id)
 
 
 def look_up_handles(handles: Iterable[str]) -> None:

@@ -20,5 +20,9 @@ class LookupResponse(serializers.Serializer[Any]):
     tweet_id = serializers.CharField(allow_null=True, help_text="only for a post")
 
 
+class CheckBody(StrictSerializer):
+    user_id = IdField()
+
+
 class LookupQuery(serializers.Serializer[Any]):
     lookup_id = IdField()

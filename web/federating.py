@@ -72,6 +72,8 @@ def remember_decided(response: HttpResponse) -> None:
 def find_remote(query: str) -> tuple[list[User], str | None]:
     """Returns the person, or the id of the post, with this handle or URL on another server."""
     with suppress(NotFound):
-        return [accounts.get_user(query)["user"]], None
+        user = accounts.get_user(query)["user"]
+        federation.check_found_person(user["id"])
+        return [user], None
     user_id, tweet_id = federation.find_remote(query)
     return accounts.look_up_profiles([user_id])["users"] if user_id else [], tweet_id

@@ -113,7 +113,10 @@ def _read_fields(document: Json) -> Iterator[ProfileField]:
 
 
 def read_webfinger(document: Json) -> tuple[str | None, list[str]]:
-    """Returns the handle that a WebFinger response is about, and the ids of its actors."""
+    """Returns the handle that a WebFinger response is about, and the ids of its actors.
+
+    The last actor has the handle. Lemmy lists a person, and then the community of the same name.
+    """
     actor_uris = [
         get_uri(link, "href")
         for link in list_objects(document, "links")

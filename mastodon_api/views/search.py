@@ -114,7 +114,7 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
 
 
 def _find_remote(call: Call, query: str) -> tuple[list[User], list[Tweet]]:
-    """Asks the other server only with `resolve`, and only for a user who is logged in.
+    """Looks something unknown up only with `resolve`, and only for a user who is logged in.
 
     Without `resolve`, the query may be the start of a handle. With it, an app may open the first
     result, which must not be a person on a longer host.
@@ -122,6 +122,8 @@ def _find_remote(call: Call, query: str) -> tuple[list[User], list[Tweet]]:
     only_followed = call.params.flag("following")
     with suppress(NotFound):
         user = accounts.get_user(query)["user"]
+        if call.viewer_id:
+            federation.check_found_person(user["id"])
         return [user] if user.get("following") or not only_followed else [], []
     if not call.viewer_id:
         return [], []

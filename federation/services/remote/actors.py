@@ -1,7 +1,7 @@
 """Stores remote actors, and keeps their accounts in step with their documents."""
 
 from datetime import timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.utils import timezone
 
@@ -21,6 +21,13 @@ from grpc_services.clients.remote_people import RemoteProfile
 
 MAX_PROFILE_AGE = timedelta(days=1)
 MAX_NEW_ACCOUNTS_PER_HOUR = 1000  # for each registered domain
+
+
+class _Claim(NamedTuple):
+    """A handle for which WebFinger lists an actor."""
+
+    handle: str
+    is_owner: bool  # otherwise another actor has the same name, and is listed after this one
 
 
 def get_or_create(document: ActorDocument) -> Actor:
@@ -76,10 +83,10 @@ def prepare(actor: Actor, fetcher: Fetcher) -> Task[None]:
         if BarredActor.objects.filter(uri=actor.uri).exists():
             raise Dropped("not_permitted")
         _check_quota(actor)
-        handle = yield from _verify_handle(actor, fetcher)
+        claim = yield from _verify_handle(actor, fetcher)
         _check_quota(actor)
         Actor.objects.filter(id=actor.id).update(admitted_at=timezone.now())
-        _save_account(actor, handle)
+        _save_account(actor, claim)
     restricting.apply_rules([actor])
 
 
@@ -133,7 +140,7 @@ def _check_quota(actor: Actor) -> None:
         raise Postponed("its domain has created too many accounts")
 
 
-def _verify_handle(actor: Actor, fetcher: Fetcher) -> Task[str]:
+def _verify_handle(actor: Actor, fetcher: Fetcher) -> Task[_Claim]:
     """Returns the actor's handle. If that is on another host, both hosts must confirm it."""
     handle = uris.find_handle(f"{actor.name}@{actor.host}")
     for _ in range(2):
@@ -143,20 +150,25 @@ def _verify_handle(actor: Actor, fetcher: Fetcher) -> Task[str]:
         if actor.uri not in actor_uris:
             break
         if subject is None or subject.lower() == handle.lower():
-            return handle
+            return _Claim(handle, is_owner=actor.uri == actor_uris[-1])
         handle = subject
     raise Dropped("bad_handle")
 
 
-def _save_account(actor: Actor, handle: str) -> None:
+def _save_account(actor: Actor, claim: _Claim) -> None:
     fields = tuple(ProfileField(*field) for field in actor.profile["fields"])
     profile = RemoteProfile(**actor.profile)._replace(fields=fields)
+    handle = (
+        claim.handle if claim.is_owner else remote_people.make_placeholder(actor.id, profile.url)
+    )
     owner_ids = set(enforcement.find_user_ids([handle]).values())
     for former_owner in Actor.objects.filter(id__in=owner_ids - {actor.id}):
         refresh_queue.queue_check(former_owner, Refresh.Subject.PROFILE)  # it may have a new handle
     locked_reposts.end_if_unlocked(actor)
     remote_people.save_user(profile, user_id=actor.id, handle=handle)
-    actor.handle = handle
-    if not Actor.objects.filter(id=actor.id).update(handle=handle):  # it was deleted meanwhile
+    actor.handle = claim.handle
+    if not Actor.objects.filter(id=actor.id).update(
+        handle=claim.handle
+    ):  # it was deleted meanwhile
         remote_people.delete_user(user_id=actor.id)
         raise Dropped("unknown_actor")

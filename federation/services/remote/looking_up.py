@@ -2,14 +2,14 @@
 
 from common.fediverse.handles import is_handle
 from federation.errors import Missing
-from federation.models import Actor, Job, Lookup
+from federation.models import Actor, Job, Lookup, Refresh
 from federation.protocol.posts import POST_TYPES, read_post
 from federation.protocol.properties import get_type
 from federation.protocol.remote_actors import read_actor
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, posts
+from federation.services.remote import actors, posts, refresh_queue
 from federation.services.runner import Work
-from grpc_services.clients import remote_tweets
+from grpc_services.clients import enforcement, remote_tweets
 from hydration.shapes import Json
 
 
@@ -28,8 +28,13 @@ def look_up_handle(handle: str, fetcher: Fetcher) -> Task[Actor]:
     _, actor_uris = yield from fetcher.get_webfinger(handle)
     if not actor_uris:
         raise Missing(is_gone=False)
-    document = yield from fetcher.get_document_of_page(actor_uris[0])
-    return (yield from _store_person(document, fetcher))
+    document = yield from fetcher.get_document_of_page(actor_uris[-1])
+    actor = yield from _store_person(document, fetcher)
+    # An actor whom the site already knew gets the handle only when its document is read again.
+    owner_id = enforcement.find_user_ids([handle]).get(handle.lower())
+    if owner_id != actor.id and (owner_id or actor.handle.lower() == handle.lower()):
+        refresh_queue.queue_check(actor, Refresh.Subject.PROFILE)
+    return actor
 
 
 def look_up_url(url: str, fetcher: Fetcher) -> Task[tuple[int, int | None]]:

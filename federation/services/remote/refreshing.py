@@ -1,11 +1,11 @@
 """Reads profiles and avatars in the background, so that no activity waits for them."""
 
 from common.errors import Invalid, TooMany
-from federation.errors import Dropped
+from federation.errors import Dropped, Missing
 from federation.models import Actor, Job, Refresh
 from federation.selectors import policies
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, restricting
+from federation.services.remote import actors, looking_up, restricting
 from federation.services.runner import Work
 from grpc_services.clients import accounts, remote_people
 
@@ -14,7 +14,13 @@ def refresh(row: Refresh, fetcher: Fetcher) -> Task[None]:
     actor = row.actor
     if row.subject != Refresh.Subject.AVATAR:
         expects_deletion = row.subject == Refresh.Subject.DELETION
-        yield from actors.refresh(actor, fetcher, expects_deletion=expects_deletion)
+        try:
+            yield from actors.refresh(actor, fetcher, expects_deletion=expects_deletion)
+        except Missing:
+            # A server that was set up anew has the same handles under new ids.
+            if actor.handle and Actor.objects.filter(id=actor.id).exists():
+                yield from looking_up.look_up_handle(actor.handle, fetcher)
+            raise
     else:
         url = restricting.choose_avatar(actor, policies.get_policies(actor.hosts))
         if url != actor.stored_avatar_url:
