@@ -118,8 +118,15 @@ class ReceivedActivity(models.Model):
     type = models.CharField(max_length=8)
     # a local user, or a tweet
     target_id = models.BigIntegerField()
-    # An undone activity keeps its row for a week, so that a late copy has no effect.
+    # It is set while the activity is not in force. The row then stays for a week, so that a late
+    # copy has no effect.
     undone_at = models.DateTimeField(null=True, db_index=True)
+    # `federation.services.inbox.signed_times` explains the next three fields.
+    # the latest signed time of the activity, and that of its `Undo`; null if it is unknown
+    signed_at = models.DateTimeField(null=True)
+    undo_signed_at = models.DateTimeField(null=True)
+    # the activity's requests with different signed times; 2 stands for any more
+    num_requests = models.SmallIntegerField(default=1, db_default=1)
     # it is an `Announce` for the actor's followers only
     is_restricted = models.BooleanField(default=False, db_default=False)
 

@@ -3,18 +3,22 @@
 Wrapping shows that the actor is a community, so nothing here depends on `Actor.is_group`.
 """
 
+from datetime import datetime
+
 from common.fediverse.ids import tweet_uri
 from federation.errors import Dropped
 from federation.models import Actor, ReceivedActivity
 from federation.protocol.incoming import Activity
 from federation.services import saving
 from federation.services.fetching import Fetcher, Task
-from federation.services.inbox import undoable
+from federation.services.inbox import signed_times, undoable
 from federation.services.remote import posts
 from grpc_services.clients import tweets
 
 
-def add_post(group: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
+def add_post(
+    group: Actor, activity: Activity, fetcher: Fetcher, *, signed_at: datetime | None
+) -> Task[None]:
     """Reposts the first post of a thread. A comment only joins its thread."""
     announce = activity._replace(type="Announce")
     rows = tweets.get_tweets([(yield from undoable.find_reposted(group, announce, fetcher))])
@@ -22,7 +26,7 @@ def add_post(group: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
         raise Dropped("unknown_object")
     [tweet] = rows
     if not (tweet.root_id or tweet.parent_url):
-        yield from undoable.apply(group, announce, fetcher)
+        yield from undoable.apply(group, announce, fetcher, signed_at=signed_at)
     if activity.post_uri:  # only a followed group gets here
         _record_thread(group, tweet.root_id or tweet.id)
 
@@ -41,6 +45,7 @@ def remove_post(group: Actor, activity: Activity, fetcher: Fetcher) -> Task[None
     """Ends the group's repost. The post itself goes only if its origin no longer has it."""
     uri = activity.post_uri or tweet_uri(activity.target_id)
     posts.withdraw(uri, group, saving.DELETED_VERSION)  # its `Announce` may still arrive
-    undoable.undo(group, activity._replace(type="Announce", uri="", is_undone=True))
+    undo = activity._replace(type="Announce", uri="", is_undone=True)
+    undoable.undo(group, undo, signed_at=signed_times.END_OF_TIME)
     if activity.post_uri:
         yield from posts.delete_if_gone(activity.post_uri, fetcher)

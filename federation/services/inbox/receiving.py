@@ -1,6 +1,7 @@
 """Applies verified activities. Each step is idempotent, because a crash repeats the activity."""
 
 from common.database.queries import fetch
+from common.ids import created_at
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.errors import Dropped
 from federation.models import Actor, Incoming, Job
@@ -52,7 +53,7 @@ def _apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
     actor = row.signer
     match activity.type:
         case _ if activity.is_undone:
-            undoable.undo(actor, activity)
+            undoable.undo(actor, activity, signed_at=row.signed_at or created_at(row.id))
         case "Delete":
             actors.delete(actor)
         case "Update":
@@ -63,17 +64,17 @@ def _apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
             reports.receive(actor, activity, key=activity.uri or row.fingerprint)
         case _ if activity.post_uri:
             with receiving_posts.stepping_aside(row, activity.post_uri):
-                yield from _apply_to_target(actor, activity, fetcher)
+                yield from _apply_to_target(row, activity, fetcher)
         case _:
-            yield from _apply_to_target(actor, activity, fetcher)
+            yield from _apply_to_target(row, activity, fetcher)
 
 
-def _apply_to_target(actor: Actor, activity: Activity, fetcher: Fetcher) -> Task[None]:
+def _apply_to_target(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
     if activity.type == WRAPPED_CREATE:
-        return groups.add_post(actor, activity, fetcher)
+        return groups.add_post(row.signer, activity, fetcher, signed_at=row.signed_at)
     if activity.type == WRAPPED_DELETE:
-        return groups.remove_post(actor, activity, fetcher)
-    return undoable.apply(actor, activity, fetcher)
+        return groups.remove_post(row.signer, activity, fetcher)
+    return undoable.apply(row.signer, activity, fetcher, signed_at=row.signed_at)
 
 
 # The last retry comes after about three days.

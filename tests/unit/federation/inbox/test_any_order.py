@@ -1,6 +1,8 @@
-"""Any order and repetition of one actor's activities ends in the same state."""
+"""Any order and repetition of one actor's signed requests ends in the same state."""
 
 import random
+import time
+from email.utils import formatdate
 
 import pytest
 
@@ -27,6 +29,7 @@ def list_activities(dora, emil, alice, follow, tweet_id):
         dora.activity("Announce", tweet_uri(tweet_id)),
         dora.activity("Follow", user_uri(alice.id)),
     ]
+    reused = dora.activity("Announce", emil.note("reposted again")["id"])
     return [
         dora.activity("Accept", follow),
         *(
@@ -43,6 +46,9 @@ def list_activities(dora, emil, alice, follow, tweet_id):
         *(dora.activity("Undo", activity) for activity in undone),
         dora.activity("Like", tweet_uri(tweet_id)),
         dora.activity("Announce", reposted_uri),
+        reused,
+        dora.activity("Undo", reused),
+        reused,
     ]
 
 
@@ -53,13 +59,16 @@ def test_shuffled_and_repeated_activities_end_in_the_same_state(
     accounts.follow(follower_id=alice.id, following_id=fediverse.look_up(dora.uri).result_id)
     fediverse.run()
     activities = list_activities(dora, emil, alice, peer.take()[0], post("ours"))
+    requests = [*enumerate(activities, start=int(time.time()) - 100)]  # one in each second
     generator = random.Random(seed)
     if seed:
-        activities += generator.choices(activities, k=10)
-        generator.shuffle(activities)
+        requests += generator.choices(requests, k=10)
+        generator.shuffle(requests)
 
-    for number, activity in enumerate(activities):  # the number makes each signature a new one
-        assert fediverse.post(dora, activity | {"number": number}).status_code == 202
+    # The number keeps the inbox from merging a repetition with a request that still waits.
+    for number, (signed_at, activity) in enumerate(requests):
+        date = {"date": formatdate(signed_at, usegmt=True)}
+        assert fediverse.post(dora, activity | {"number": number}, date).status_code == 202
         if generator.random() < 0.2:
             fediverse.run()
     fediverse.run()
@@ -85,6 +94,7 @@ def test_shuffled_and_repeated_activities_end_in_the_same_state(
         ("ours", None, 1, 0),
         ("reply", "ours", 0, 0),
         ("reposted", None, 0, 1),
+        ("reposted again", None, 0, 1),
         ("three", "two", 0, 0),
         ("two", "one", 0, 0),
     ]
