@@ -48,7 +48,8 @@ spec:
             preStop: {exec: {command: [sleep, "5"]}}
           resources:
             requests: {cpu: 250m, memory: 128Mi}
-            limits: {memory: 2Gi} # 0.1 MB for each request that is still arriving
+            # 0.1 MB for each request that is still arriving, and up to 1.1 MB with federation
+            limits: {memory: 2Gi}
           volumeMounts:
             - {name: configuration, mountPath: /etc/microblog, readOnly: true}
           securityContext:

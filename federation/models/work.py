@@ -1,6 +1,7 @@
 """The waiting work. Each row belongs to a lane, and workers lease lanes instead of rows."""
 
 from django.db import models
+from django.db.models import Q
 from django.utils import timezone
 
 from federation.models.remote import Actor
@@ -67,6 +68,8 @@ class Unverified(Waiting):
     fetched_user_id = models.BigIntegerField(null=True)
     # for a GET: the fields of `federation.services.inbox.catching_up.Fetched`
     fetched = models.JSONField(null=True)
+    # its size; see `federation.services.inbox.pool.PLACE_BYTES`
+    num_places = models.SmallIntegerField(default=1, db_default=1)
 
 
 class KeyFetch(models.Model):
@@ -95,6 +98,18 @@ class Incoming(Waiting):
     activity = models.JSONField()
     # a post for which the activity waits; the signer's later activities pass it meanwhile
     awaited_uri = models.TextField(default="", db_default="")
+    # see `Unverified.num_places`
+    num_places = models.SmallIntegerField(default=1, db_default=1)
+
+    class Meta(Waiting.Meta):
+        indexes = (  # type: ignore[assignment]
+            *Waiting.Meta.indexes,
+            models.Index(
+                fields=("lane_id", "num_places"),
+                condition=Q(num_places__gt=1),
+                name="federation_incoming_large",
+            ),
+        )
 
 
 class Refresh(Waiting):

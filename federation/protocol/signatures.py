@@ -205,7 +205,7 @@ def _read_rfc9421(request: Request) -> Signature:
     has_whole_query = "?" not in request.target or "@query" in names
     if not ({"@authority", "@path"} <= names and has_whole_query):
         _require(names, "@target-uri")
-    signed_at = datetime.fromtimestamp(result.parameters["created"], UTC)
+    signed_at = datetime.fromtimestamp(int(result.parameters["created"]), UTC)
     return Signature(*collector.signatures[0], signed_at)
 
 

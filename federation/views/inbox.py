@@ -6,7 +6,7 @@ from common.observability.metrics import FEDERATION_REFUSALS
 from federation.errors import Dropped, Refused
 from federation.protocol import properties
 from federation.protocol.signatures import BadSignature, Signature
-from federation.services.inbox import admitting
+from federation.services.inbox import admitting, pool
 from federation.views.serving import for_servers, read_signature
 from hydration.shapes import Json
 
@@ -23,7 +23,10 @@ def receive(request: HttpRequest, user_id: str = "") -> HttpResponse:
 
 def _read(request: HttpRequest) -> tuple[Signature, Json]:
     try:
-        return read_signature(request), properties.parse(request.body)
+        signature = read_signature(request)
+        if len(request.body) > pool.PLACE_BYTES:
+            admitting.require_room(signature)
+        return signature, properties.parse(request.body)
     except BadSignature as error:
         raise Refused(401, "bad_signature", str(error)) from None
     except Dropped:

@@ -1,6 +1,7 @@
 """Real servers with and without federation. No request makes them contact another server."""
 
 import json
+import re
 import socket
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -9,16 +10,18 @@ from pathlib import Path
 import httpx
 import pytest
 
-from tests.boundaries.test_proxy import THREADS, run_haproxy
+from tests.boundaries.test_proxy import STALLED_REQUESTS, THREADS, run_haproxy
 from tests.support.commands import run
 from tests.support.features.federating import SITE_URL
+from tests.support.servers import site_proxies
 from tests.support.servers.peers import ACTIVITY_JSON, Peer, Person
 from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, Server, start, use_wsgi
+from tests.support.visitors.uploading import BEFORE_FILE, CONTENT_TYPE
 
 pytestmark = pytest.mark.slow
 
 OPEN = {"FEDERATION": "open", "SITE_URL": SITE_URL, "OUTGOING_ALLOW": "127.0.0.21/32"}
-MAX_BYTES = 256 * 1024
+MAX_BYTES = 1024 * 1024
 
 
 @pytest.fixture(scope="module", params=["asgi", "wsgi"])
@@ -48,7 +51,7 @@ def post(address: str, sender: Person, size: int, *, is_chunked: bool = False) -
 @pytest.mark.parametrize(
     ("size", "status"), [(200_000, 202), (MAX_BYTES, 202), (MAX_BYTES + 1, 413)]
 )
-def test_the_inbox_takes_256_kb(server, sender, size, status, is_chunked) -> None:
+def test_the_inbox_takes_1_mib(server, sender, size, status, is_chunked) -> None:
     assert post(server.address, sender, size, is_chunked=is_chunked) == status
 
 
@@ -66,6 +69,42 @@ def test_haproxy_holds_back_unfinished_activities(server: Server, sender: Person
             client.sendall(head + b" " * (MAX_BYTES - 1))
 
         assert post(f"http://127.0.0.1:{port}", sender, MAX_BYTES) == 202
+
+
+@pytest.mark.parametrize("name", ["caddy", "nginx", "haproxy"])
+def test_the_proxies_of_one_server_pass_the_largest_activity(
+    server, sender, tmp_path, name
+) -> None:
+    with getattr(site_proxies, name)(tmp_path, httpx.URL(server.address).port) as port:
+        assert post(f"http://127.0.0.1:{port}", sender, MAX_BYTES) == 202
+
+
+def test_an_upload_passes_haproxy_before_it_has_filled_the_larger_buffer(server: Server) -> None:
+    """A slow line would take minutes for that, and get a 408."""
+    address = server.address.removeprefix("http://")
+    backends = dict.fromkeys(("WEB", "MEDIA", "LIVE"), address)
+    head = (
+        f"POST /media HTTP/1.1\r\nHost: localhost\r\nContent-Type: {CONTENT_TYPE}\r\n"
+        "Content-Length: 9000000\r\n\r\n"
+    )
+    with (
+        run_haproxy("kubernetes", backends | OPEN) as port,
+        socket.create_connection(("127.0.0.1", port), timeout=20) as client,
+    ):
+        client.sendall(head.encode() + BEFORE_FILE + bytes(120_000))
+
+        assert client.makefile("rb").readline().split()[1] == b"401"
+
+
+def test_haproxy_holds_back_unfinished_forms_for_the_media_server(server: Server) -> None:
+    address = server.address.removeprefix("http://")
+    backends = dict.fromkeys(("WEB", "MEDIA", "LIVE"), address)
+    with run_haproxy("kubernetes", backends | OPEN) as port, ExitStack() as stack:
+        for request in 2 * [*STALLED_REQUESTS.values()]:
+            client = stack.enter_context(socket.create_connection(("127.0.0.1", port), timeout=30))
+            client.sendall(re.sub(rb"^POST \S+", b"POST /media", request))
+
+        assert httpx.post(f"http://127.0.0.1:{port}/media", json={}).status_code == 401
 
 
 def test_a_server_that_lost_the_variable_does_not_start(server: Server) -> None:

@@ -91,7 +91,7 @@ def test_haproxy_routes_large_bodies_as_the_table_says(file: str) -> None:
     assert f"a body over {int(size) // 1024} kB | {BACKENDS[backend]} |" in SECTION
 
 
-@pytest.mark.parametrize("file", [file for file in HAPROXY_FILES if "one_server" not in file])
+@pytest.mark.parametrize("file", HAPROXY_FILES)
 def test_haproxy_keeps_large_activities_from_the_media_server(file: str) -> None:
     earlier_rules = (ROOT / file).read_text().partition("req.hdr_val(content-length)")[0]
 

@@ -17,4 +17,5 @@ FEDERATES: bool = FEDERATION != "off" and not MEMBERS_ONLY
 # The space for the images of remote posts and of their link previews.
 FEDERATION_MEDIA_GB: float = env.float("FEDERATION_MEDIA_GB", 5, validate=validate.Range(min=0))
 FEDERATION_START_CHECK = "federation.services.site.check_at_start"
-MAX_ACTIVITY_BYTES = 256 * 1024
+# As Mastodon. Proxies must buffer this much: see `tune.bufsize` in deploy/stack/haproxy.cfg.
+MAX_ACTIVITY_BYTES = 1024 * 1024

@@ -108,7 +108,9 @@ PROXY_HEADERS: str = env.str(
 # deploy/stack/haproxy.cfg.
 MAX_BODY_BYTES = 64 * 1024
 MAX_HEADER_BYTES = 32 * 1024  # request line and headers; the server refuses more
-DATA_UPLOAD_MAX_MEMORY_SIZE = 1024 * 1024  # for the texts of a form that is sent as an upload
+# For the texts of a form that is sent as an upload, and for an activity. A chunked body is read to
+# one byte beyond its limit.
+DATA_UPLOAD_MAX_MEMORY_SIZE = 1024 * 1024 + 1
 MAX_QUERY_BYTES = 10_000  # a search for 500 characters takes up to 6,000, a cursor some hundreds
 
 REST_FRAMEWORK: dict[str, Any] = {

@@ -21,7 +21,7 @@ from federation.services.inbox import catching_up, pool
 from federation.services.inbox.catching_up import Fetched
 from hydration.shapes import Json
 
-MAX_INCOMING_PER_HOST = 10_000
+MAX_INCOMING_PER_HOST = 10_000  # in the places that `pool` explains
 # A post may wait for a third host. That delays only the actors who share its lane.
 LANES_PER_HOST = 8
 
@@ -34,7 +34,13 @@ SELECT actor_id, min(pem) FROM federation_actorkey
 WHERE actor_id = (SELECT id FROM federation_actor WHERE uri = %(uri)s)
 GROUP BY actor_id HAVING count(*) = 1
 """
-_BACKLOG_SQL = "SELECT count(*) FROM federation_incoming WHERE lane_id = ANY(%(lane_ids)s)"
+# An index answers each part. The second has only the few rows that take more than one place.
+_BACKLOG_SQL = """
+SELECT (SELECT count(*) FROM federation_incoming WHERE lane_id = ANY(%(lane_ids)s)) + (
+    SELECT COALESCE(sum(num_places - 1), 0) FROM federation_incoming
+    WHERE lane_id = ANY(%(lane_ids)s) AND num_places > 1
+)
+"""
 _KEY_FETCH_SQL = "SELECT expires_at, has_failed FROM federation_keyfetch WHERE url = %(url)s"
 
 
@@ -67,25 +73,46 @@ def admit_activity(signature: Signature, document: Json) -> None:
         refusals.count(uris.host_of(signature.key_uri), error.reason)
         return
 
-    if signer:
-        lane_ids = [lanes.id_of(Job.RECEIVE, signer.host, n) for n in range(LANES_PER_HOST)]
-        [(backlog,)] = fetch("federation", _BACKLOG_SQL, lane_ids=lane_ids)
-        pool.require_room(MAX_INCOMING_PER_HOST - backlog)
-        with suppress(IntegrityError):  # the signer was deleted meanwhile
-            add_verified(
-                Incoming(
-                    fingerprint=signature.fingerprint,
-                    signer=signer,
-                    signed_at=signature.signed_at,
-                    activity=activity._asdict(),
-                )
-            )
-    elif key_fetch is None:
-        pool.add(signature, Unverified(activity=activity._asdict()))
-    elif key_fetch.has_failed:
-        raise KeyUnavailable(key_fetch.expires_at)
-    else:
+    if signer is None:
+        _require_fetchable(key_fetch)
+    _require_backlog_room(uris.host_of(signature.key_uri))
+    values = activity._asdict()
+    if signer is None:
+        pool.add(signature, Unverified(activity=values))
+        return
+    row = Incoming(
+        fingerprint=signature.fingerprint,
+        signer=signer,
+        signed_at=signature.signed_at,
+        activity=values,
+        num_places=pool.count_places(signature, values),
+    )
+    with suppress(IntegrityError):  # the signer was deleted meanwhile
+        add_verified(row)
+
+
+def require_room(signature: Signature) -> None:
+    """Refuses a request that could not be stored, before the costly reading of a large body."""
+    signer, key_fetch = _find_signer_or_fetch(signature)
+    host = uris.host_of(signature.key_uri)
+    if signer is None:
+        _require_fetchable(key_fetch)
+        pool.require_host_room(pool.lane_of(host).id)
+    _require_backlog_room(host)
+
+
+def _require_fetchable(last_fetch: KeyFetch | None) -> None:
+    if last_fetch and last_fetch.has_failed:
+        raise KeyUnavailable(last_fetch.expires_at)
+    if last_fetch:
         raise Refused(401, "bad_signature", "the signature does not match the key")
+
+
+def _require_backlog_room(host: str) -> None:
+    """Also applies to a request for the pool, because nothing refuses it once it is verified."""
+    lane_ids = [lanes.id_of(Job.RECEIVE, host, number) for number in range(LANES_PER_HOST)]
+    [(backlog,)] = fetch("federation", _BACKLOG_SQL, lane_ids=lane_ids)
+    pool.require_room(MAX_INCOMING_PER_HOST - backlog)
 
 
 def add_verified(row: Incoming) -> None:

@@ -1,12 +1,18 @@
-"""Adds to the pool of requests that wait for their keys. Its limits also hold during a flood."""
+"""Adds to the pool of requests that wait for their keys. Its limits also hold during a flood.
+
+The limits count *places*, so that one number bounds both rows and bytes. A usual request takes one
+place, and a large one takes several. A request gets in if any place is free.
+"""
 
 import json
+import math
 import time
 from collections.abc import Sequence
 from hashlib import sha256
 
 from django.db import connections
 
+from common.database.queries import fetch
 from common.database.transactions import alias, atomic
 from common.ids import new_id
 from federation.errors import Refused
@@ -14,28 +20,36 @@ from federation.models import Job, Lane, Unverified
 from federation.protocol import uris
 from federation.protocol.signatures import Signature
 from federation.services import lanes
+from hydration.shapes import Json
 
+# The pool stays below 256 MB, also if the largest rows get in together at its last free places.
+PLACE_BYTES = 24_000
+MAX_PLACES_PER_ROW = 40  # about twice what the largest activity stores
 MAX_POOL_SIZE = 10_000
 MAX_POOLED_PER_HOST = 100
 _NUM_POOL_LOCKS = 8  # this many requests can add to the pool at once
 FULL_SECONDS = 0.5  # a process that has found the pool full refuses for this long without counting
 
+_SIZE_SQL = "SELECT COALESCE(sum(num_places), 0) FROM federation_unverified"
+_HOST_SIZE_SQL = f"{_SIZE_SQL} WHERE lane_id = %(lane_id)s"
+
 # PostgreSQL runs both statements as one transaction, in one round trip instead of six. The second
 # takes its snapshot after the first has got the locks.
 #
-# Counting a large pool costs more than the rest of the request. Each transaction adds one row at
-# most, so an earlier size plus the number of transactions since then is an upper bound. The rows
-# are counted only if that bound comes close to the limit.
+# Measuring a large pool costs more than the rest of the request. Each transaction adds one row at
+# most, so an earlier size plus the largest row for each transaction since then is an upper bound.
+# The pool is measured only if that bound comes close to the limit.
 _ADD_TO_POOL_SQL = f"""
 SELECT pg_advisory_xact_lock(hashtextextended('pool', number)) FROM unnest(%(locks)s) number;
 WITH pool (room) AS (
     SELECT CASE
-        WHEN (SELECT count(*) FROM federation_unverified WHERE lane_id = %(lane_id)s)
-            >= %(host_limit)s THEN NULL
+        WHEN ({_HOST_SIZE_SQL}) >= %(host_limit)s THEN NULL
         WHEN max_size BETWEEN 0 AND %(limit)s - {_NUM_POOL_LOCKS} THEN %(limit)s - max_size
-        ELSE %(limit)s - (SELECT count(*) FROM federation_unverified)
+        ELSE %(limit)s - ({_SIZE_SQL})
     END
-    FROM (SELECT %(size_offset)s + txid_snapshot_xmax(txid_current_snapshot())) AS bound (max_size)
+    FROM (
+        SELECT %(size_offset)s + {MAX_PLACES_PER_ROW} * txid_snapshot_xmax(txid_current_snapshot())
+    ) AS bound (max_size)
 ), lane AS (
     INSERT INTO federation_lane (id, job, host, due_at)
     SELECT %(lane_id)s, '{Job.VERIFY}', %(host)s, %(due_at)s FROM pool WHERE room > %(reserve)s
@@ -43,16 +57,18 @@ WITH pool (room) AS (
 ), request AS (
     INSERT INTO federation_unverified (
         id, lane_id, due_at, num_failures, fingerprint, key_uri, signed_text, signature, signed_at,
-        activity, fetched_user_id, fetched
+        activity, fetched_user_id, fetched, num_places
     )
     SELECT %(id)s, %(lane_id)s, %(due_at)s, 0, %(fingerprint)s, %(key_uri)s, %(signed_text)s,
-        %(signature)s, %(signed_at)s, %(activity)s, %(fetched_user_id)s, %(fetched)s
+        %(signature)s, %(signed_at)s, %(activity)s, %(fetched_user_id)s, %(fetched)s,
+        %(num_places)s
     FROM pool WHERE room > %(reserve)s ON CONFLICT DO NOTHING
 )
 SELECT room, txid_snapshot_xmin(txid_current_snapshot()) FROM pool
 """  # noqa: S608 only constants
 
-# The pool's last known size, minus the id of the oldest transaction that was open at that time.
+# The pool's last known size, minus `MAX_PLACES_PER_ROW` times the id of the oldest transaction that
+# was open at that time.
 _size_offset: int | None = None
 _full_until = 0.0  # by the monotonic clock
 
@@ -61,12 +77,22 @@ def lane_of(host: str) -> Lane:
     return lanes.lane_of(Job.VERIFY, host)
 
 
+def count_places(signature: Signature, content: Json | None) -> int:
+    """Measures the JSON with escapes, as SQLite stores it. Raises `Refused`."""
+    size = len(json.dumps(content)) + len(signature.signed_text) + len(signature.value)
+    num_places = math.ceil((size + len(signature.key_uri.encode())) / PLACE_BYTES)
+    if num_places > MAX_PLACES_PER_ROW:
+        raise Refused(413, "too_large", "the activity is too large")
+    return num_places
+
+
 def add(signature: Signature, row: Unverified) -> None:
     lane = lane_of(uris.host_of(signature.key_uri))
     row.key_uri, row.signed_text, row.signature, row.signed_at = signature
     row.fingerprint = signature.fingerprint
     if row.fetched:  # a repeated GET may have got other tweets
         row.fingerprint = sha256(f"{row.fingerprint} {row.fetched}".encode()).hexdigest()
+    row.num_places = count_places(signature, row.activity or row.fetched)
     row.id, row.lane_id = new_id(), lane.id
     if connections[alias("federation")].vendor != "postgresql":
         _add_on_sqlite(row, lane)
@@ -103,7 +129,7 @@ def _try_to_add(row: Unverified, lane: Lane, lock_numbers: Sequence[int]) -> boo
     if room <= 0:
         _full_until = time.monotonic() + FULL_SECONDS
         raise _backlog_error()
-    _size_offset = MAX_POOL_SIZE - room - transaction_id
+    _size_offset = MAX_POOL_SIZE - room - MAX_PLACES_PER_ROW * transaction_id
     return bool(room > reserve)
 
 
@@ -115,13 +141,26 @@ def _add_on_sqlite(row: Unverified, lane: Lane) -> None:
 
 
 def _require_pool_room(lane: Lane) -> None:
-    require_room(MAX_POOLED_PER_HOST - Unverified.objects.filter(lane_id=lane.id).count())
-    require_room(MAX_POOL_SIZE - Unverified.objects.count())
+    require_host_room(lane.id)
+    [(size,)] = fetch("federation", _SIZE_SQL)
+    require_room(MAX_POOL_SIZE - size)
+
+
+def require_host_room(lane_id: int) -> None:
+    """Refuses if the host has no free place, or if this process has just found the pool full."""
+    if time.monotonic() < _full_until:
+        raise _backlog_error()
+    require_room(MAX_POOLED_PER_HOST - _measure_host(lane_id))
 
 
 def is_half_empty(lane_id: int) -> bool:
     """Returns whether at least half of the places of this lane's host are free."""
-    return Unverified.objects.filter(lane_id=lane_id).count() <= MAX_POOLED_PER_HOST // 2
+    return _measure_host(lane_id) <= MAX_POOLED_PER_HOST // 2
+
+
+def _measure_host(lane_id: int) -> int:
+    [(size,)] = fetch("federation", _HOST_SIZE_SQL, lane_id=lane_id)
+    return int(size)
 
 
 def require_room(room: int) -> None:

@@ -124,6 +124,7 @@ def _promote(row: Unverified) -> bool:
                 signer=signer,
                 signed_at=row.signed_at,
                 activity=row.activity,
+                num_places=row.num_places,
             )
             admitting.add_verified(verified_row)
         row.delete()

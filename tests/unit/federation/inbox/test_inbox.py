@@ -71,12 +71,12 @@ def test_a_reaction_counts_once_notifies_and_can_be_undone(
         (b"[]", 400),
         (b"{", 400),
         (b"[" * 9000, 400),
-        (b" " * 262_142 + b"{}", 202),
-        (b" " * 262_143 + b"{}", 413),
+        (b" " * 1_048_574 + b"{}", 202),
+        (b" " * 1_048_575 + b"{}", 413),
     ],
     ids=["list", "cut", "deep", "largest", "too large"],
 )
-def test_a_body_must_be_an_object_of_256_kb(fediverse, dora, body, status):
+def test_a_body_must_be_an_object_of_1_mib(fediverse, dora, body, status):
     assert fediverse.post(dora, body).status_code == status
 
 
@@ -228,7 +228,7 @@ def test_a_bad_actor_document_is_dropped_with_its_reason(
 ):
     peer.routes[dora.path] = {
         "wrong_media_type": serve_json(dora.document, "application/json"),
-        "too_large": serve_json(dora.document | {"summary": "a" * 262_144}),
+        "too_large": serve_json(dora.document | {"summary": "a" * 1_048_576}),
         "malformed": serve_json([]),
         "too_many_redirects": respond(302, headers={"Location": dora.uri}),
         "bad_url": respond(302, headers={"Location": dora.uri.replace("https", "http")}),
