@@ -136,7 +136,8 @@ def test_imports_take_turns_at_a_host_and_searches_pass_them(
         look_up_for_import(handles, user_id=user.id)
         fediverse.run()
 
-    assert len(peer.received) == 1
+    paths = [request.path.partition("?")[0] for request in peer.received]
+    assert paths == ["/.well-known/webfinger", "/.well-known/host-meta"]  # of one look-up
     assert ImportLookup.objects.count() == 1 + 2 * import_queue.MAX_WAITING_PER_DOMAIN
     assert fediverse.look_up(dora.handle).result_id
 
