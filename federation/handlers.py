@@ -4,7 +4,15 @@ from collections.abc import Sequence
 
 from federation.models import Actor, Lane, Lookup, SentBlock
 from federation.services import pruning, reports
-from federation.services.delivery import following, hosts, likes, publishing, queueing, relations
+from federation.services.delivery import (
+    following,
+    hosts,
+    likes,
+    publishing,
+    queueing,
+    relations,
+    waiting,
+)
 from federation.services.delivery.publishing import NewEntry
 from federation.services.delivery.queueing import Broadcast
 from federation.services.remote import download_queue, restricting
@@ -127,6 +135,7 @@ def apply_rules(batch: Sequence[events.RulesSliced]) -> None:
     after_id = min(event.after_id for event in batch)
     if not after_id:
         hosts.wake(Lane.objects.all())
+        waiting.end_waits_for_rules()
     restricting.apply_rules_after(after_id)
 
 

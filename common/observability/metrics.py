@@ -200,7 +200,7 @@ FEDERATION_ACTIVITIES = Counter(
 )
 FEDERATION_DELIVERIES = Counter(
     "microblog_federation_deliveries_total",
-    "Deliveries to other servers: sent, skipped, retried, refused or expired",
+    "Deliveries to other servers: sent, skipped, retried, moved, kept, refused or expired",
     ["result"],
 )
 FEDERATION_BACKLOG = Gauge(

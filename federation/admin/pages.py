@@ -14,7 +14,7 @@ from django.urls import URLPattern, path
 from common.admin import LargeTableAdmin, format_admin_time, receive_upload
 from common.errors import Invalid
 from federation import domain_lists, permissions
-from federation.admin import importing
+from federation.admin import host_page, importing
 from federation.errors import REASONS
 from federation.models import (
     Delivery,
@@ -29,7 +29,9 @@ from federation.models import (
 )
 from federation.selectors import health, policies
 from federation.services import rules
-from federation.services.delivery import hosts
+from federation.services.delivery import hosts, losses
+
+_for_moderators = permission_required(permissions.MODERATE_PERMISSION, raise_exception=True)
 
 
 def register(site: admin.AdminSite) -> None:
@@ -73,7 +75,7 @@ class HostAdmin(_ModeratorsAdmin):
     staff_may = permissions.STAFF_MAY["host"]
     actions = ("retry",)
     list_display = (
-        "name",
+        "host",
         "state",
         "rule",
         "follows",
@@ -105,12 +107,17 @@ class HostAdmin(_ModeratorsAdmin):
             vars(by_name[row["name"]]).update(row, policy=host_policies[row["name"]])
         return changelist
 
+    def get_urls(self) -> list[URLPattern]:
+        page = self.admin_site.admin_view(_for_moderators(host_page.show))
+        return [path("named/<str:name>/", page, name="federation_host"), *super().get_urls()]
+
+    @admin.display
+    def host(self, host: Host) -> str:
+        return host_page.render_link(host.name)
+
     @admin.display
     def state(self, host: Host) -> str:
-        if host.failing_since is None:
-            return "Reachable"
-        since = format_admin_time(host.failing_since)
-        return f"Dead; failing since {since}" if host.is_dead else f"Failing since {since}"
+        return host_page.format_state(host)
 
     @admin.display
     def rule(self, host: Any) -> str:
@@ -138,19 +145,19 @@ class HostAdmin(_ModeratorsAdmin):
 
 class RefusalAdmin(_ModeratorsAdmin):
     staff_may = permissions.STAFF_MAY["refusal"]
-    list_display = ("sender", "reason", "explanation", "count", "latest")
+    list_display = ("host_name", "reason", "explanation", "count", "latest")
     list_display_links = None
     ordering = ("-last_at",)
     search_fields = ("host", "reason")
     search_help_text = "a part of a host's name, or a reason"
 
     @admin.display(description="host")
-    def sender(self, refusal: Refusal) -> str:
-        return refusal.host or "(unknown hosts)"
+    def host_name(self, refusal: Refusal) -> str:
+        return host_page.render_link(refusal.host) if refusal.host else "(unknown hosts)"
 
     @admin.display
     def explanation(self, refusal: Refusal) -> str:
-        return REASONS.get(refusal.reason, "")
+        return (REASONS | losses.REASONS).get(refusal.reason, "")
 
     @admin.display
     def latest(self, refusal: Refusal) -> str:
@@ -222,9 +229,8 @@ class DomainRuleAdmin(_ModeratorsAdmin):
     search_help_text = "a part of a domain"
 
     def get_urls(self) -> list[URLPattern]:
-        for_moderators = permission_required(permissions.MODERATE_PERMISSION, raise_exception=True)
-        import_page = self.admin_site.admin_view(for_moderators(importing.import_page))
-        export = self.admin_site.admin_view(for_moderators(importing.export))
+        import_page = self.admin_site.admin_view(_for_moderators(importing.import_page))
+        export = self.admin_site.admin_view(_for_moderators(importing.export))
         return [
             path(
                 "import/",

@@ -12,12 +12,4 @@ class Migration(migrations.Migration):
         AddIndexOnline(
             "actor", models.Index(fields=["inbox", "inbox_host"], name="federation_actor_inbox")
         ),
-        AddIndexOnline(
-            "delivery",
-            models.Index(
-                condition=models.Q(waits_until__isnull=False),
-                fields=["lane_id", "waits_until"],
-                name="federation_delivery_waiting",
-            ),
-        ),
     ]

@@ -1,7 +1,6 @@
 """The activities that wait to be sent."""
 
 from django.db import models
-from django.db.models import Q
 
 
 class Kind(models.TextChoices):
@@ -47,7 +46,7 @@ class Delivery(models.Model):
     sender_id = models.BigIntegerField(db_index=True)
     # the id of a tweet, a repost, the sender, a follow, a like, a block, a report or a response
     subject_id = models.BigIntegerField()
-    # distinguishes the updates of one subject
+    # distinguishes the updates of one subject, or the stages of a short block
     version = models.BigIntegerField(default=0)
     # the tweet of a like, or of an undone repost
     object_id = models.BigIntegerField(default=0)
@@ -72,14 +71,12 @@ class Delivery(models.Model):
                 fields=("subject_id", "kind", "version", "inbox"), name="federation_delivery_once"
             ),
         )
-        indexes = (
-            models.Index(fields=("lane_id", "id"), name="federation_delivery_lane"),
-            models.Index(
-                fields=("lane_id", "waits_until"),
-                condition=Q(waits_until__isnull=False),
-                name="federation_delivery_waiting",
-            ),
-        )
+        indexes = (models.Index(fields=("lane_id", "id"), name="federation_delivery_lane"),)
 
     def __str__(self) -> str:
         return f"{self.kind} {self.subject_id}"
+
+    @property
+    def is_short_block(self) -> bool:
+        """It only removes a follower, and its `Undo` is behind it."""
+        return self.kind == Kind.BLOCK and bool(self.follow_uri)

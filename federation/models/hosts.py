@@ -108,11 +108,11 @@ class DomainRule(models.Model):
 
 
 class Refusal(models.Model):
-    """Counts the activities of a host that got a 202, and were then dropped for one reason."""
+    """Counts the activities from or to a host that the site has dropped for one reason."""
 
     # empty for the hosts of which the site knows no actor, because anybody can make such names up
     host = models.TextField()
-    # a key of `federation.errors.REASONS`
+    # a key of `federation.errors.REASONS` or of `federation.services.delivery.losses.REASONS`
     reason = models.TextField()
     count = models.BigIntegerField()
     last_at = models.DateTimeField(db_index=True)

@@ -65,6 +65,16 @@ def _sync(profile: LocalProfile, actor: Actor, row: SentFollow | None, relation:
         return True
 
 
+def renew(actor: Actor, row: SentFollow) -> None:
+    """Repeats a follow or request under a new id, in the caller's transaction.
+
+    It stands here meanwhile, and a `Reject` of the former id no longer ends it.
+    """
+    id = new_id(after=row.id)
+    SentFollow.objects.filter(id=row.id).update(id=id)
+    queueing.queue_for_actor(actor, Kind.FOLLOW, sender_id=row.user_id, subject_id=id)
+
+
 def apply_response(actor: Actor, response: Activity) -> None:
     """Applies an `Accept` or a `Reject`. The latter also ends a follow that was accepted."""
     user_id = response.target_id

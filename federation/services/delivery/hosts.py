@@ -1,63 +1,151 @@
-"""Pauses the deliveries to a host that fails, and resumes them."""
+"""Pauses the deliveries to a host or to one person's inbox, and resumes them."""
 
 from collections.abc import Collection
-from datetime import timedelta
+from datetime import datetime, timedelta
 
-from django.db.models import QuerySet
+from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 from common.database.transactions import atomic
-from federation.models import Host, Job, Lane
+from federation.models import DEAD_AFTER, Delivery, FailingInbox, Host, Job, Lane, Wait
+from federation.protocol import uris
 from federation.selectors.rows import find_first
 from federation.services import lanes
+from federation.services.delivery import waiting
 
 FIRST_PAUSE = timedelta(seconds=15)
 MAX_PAUSE = timedelta(hours=6)
+# The requests of a host end its pauses only this often.
+RESUMING_INTERVAL = timedelta(minutes=5)
+# When this many personal inboxes begin to fail without a success between, their host is down.
+MAX_FAILING_INBOXES = 3
 _MAX_DOUBLINGS = 12
+_MAY_RESUME = """
+name = %(name)s AND COALESCE(firm_until, %(now)s) <= %(now)s AND (
+    paused_until > %(now)s OR failing_since < %(dead_since)s OR EXISTS (
+        SELECT 1 FROM federation_failinginbox inbox
+        WHERE host = %(name)s AND inbox.paused_until > %(now)s AND inbox.firm_until <= %(now)s
+    )
+)
+"""
 
 
 def record_failure(name: str, error: str, *, retry_after: timedelta = timedelta(0)) -> None:
     now = timezone.now()
     with atomic("federation"):
         host, _ = Host.objects.select_for_update().get_or_create(name=name)
-        if host.paused_until and host.paused_until > now:
-            return  # another lane has met the same outage
-        pause = max(FIRST_PAUSE * 2 ** min(host.num_failures, _MAX_DOUBLINGS), retry_after)
-        host.paused_until = now + min(pause, MAX_PAUSE)
+        # A host that is paused already has met the same outage in another lane.
+        if not host.paused_until or host.paused_until <= now:
+            host.paused_until = _end_of_pause(host.num_failures)
+            host.num_failures += 1
+        firm_until = now + min(retry_after, MAX_PAUSE)
+        host.paused_until = max(host.paused_until, firm_until)
+        host.firm_until = max(host.firm_until or now, firm_until)
         host.failing_since = host.failing_since or now
-        host.num_failures += 1
         host.last_error = error
         host.save()
 
 
-def record_success(names: Collection[str]) -> None:
-    """Ends the hosts' failures. A pause that another lane has just begun stays."""
+def record_inbox_failure(
+    delivery: Delivery, name: str, error: str, *, retry_after: timedelta, may_pause_host: bool
+) -> None:
+    """Pauses the inbox. Only its first failure counts against the host, whose others may work."""
+    firm_until = timezone.now() + min(retry_after, MAX_PAUSE)
+    with atomic("federation"):
+        host, _ = Host.objects.select_for_update().get_or_create(name=name)
+        waiting.lock(name)
+        inbox, is_new = FailingInbox.objects.get_or_create(
+            url=delivery.inbox, defaults={"host": name, "firm_until": firm_until}
+        )
+        if inbox.paused_until is None:
+            inbox.paused_until = max(_end_of_pause(inbox.num_failures), firm_until)
+            inbox.firm_until = firm_until
+            inbox.num_failures += 1
+            inbox.save()
+        step_aside(delivery)
+        counts = is_new and may_pause_host
+        Host.objects.filter(id=host.id).update(
+            last_error=error, num_failing_inboxes=F("num_failing_inboxes") + int(counts)
+        )
+        if counts and host.num_failing_inboxes + 1 >= MAX_FAILING_INBOXES:
+            record_failure(name, error, retry_after=retry_after)
+
+
+def _end_of_pause(num_failures: int) -> datetime:
+    pause: timedelta = FIRST_PAUSE * 2 ** min(num_failures, _MAX_DOUBLINGS)
+    return timezone.now() + min(pause, MAX_PAUSE)
+
+
+def list_paused_inboxes(names: Collection[str]) -> set[str]:
+    rows = FailingInbox.objects.filter(host__in=names, paused_until__isnull=False)
+    return set(rows.values_list("url", flat=True))
+
+
+def step_aside(head: Delivery) -> None:
+    """Sets a lane's deliveries for this inbox aside, unless its pause has just ended."""
+    with atomic("federation"):
+        waiting.lock(uris.host_of_stored(head.inbox))
+        inbox = FailingInbox.objects.filter(url=head.inbox).first()
+        if inbox and inbox.paused_until:
+            waiting.set_aside(head, Q(inbox=head.inbox), Wait.PAUSE, inbox.paused_until)
+
+
+def record_success(inboxes: Collection[str]) -> None:
+    """Ends the failures of the inboxes and their hosts. A pause that has just begun stays."""
+    names = {*map(uris.host_of_stored, inboxes)}
+    FailingInbox.objects.filter(url__in=inboxes, paused_until=None).delete()
+    _forget_failures(names)
+
+
+def _forget_failures(names: Collection[str]) -> None:
     failed_hosts = Host.objects.filter(name__in=names).exclude(failing_since=None, last_error="")
-    if failed_hosts.update(failing_since=None, num_failures=0, last_error=""):
+    if failed_hosts.update(
+        failing_since=None, num_failures=0, num_failing_inboxes=0, last_error=""
+    ):
         Host.objects.filter(name__in=names, paused_until__lt=timezone.now()).update(
             paused_until=None
         )
 
 
-def record_refusal(name: str, error: str) -> None:
-    """Ends the host's failures, because it has responded. The admin still shows the error."""
-    record_success([name])
-    Host.objects.filter(name=name).update(last_error=error)
+def record_refusal(inbox: str, error: str) -> None:
+    """Ends the failures, because the inbox has responded. The admin still shows the error."""
+    record_success([inbox])
+    Host.objects.filter(name=uris.host_of_stored(inbox)).update(last_error=error)
 
 
 def record_request(name: str) -> None:
-    """Revives a dead host, because it has sent a verified request."""
-    host = find_first(Host, "name = %(name)s", name=name)
-    if host and host.is_dead:
-        retry([name])
+    """Ends the pauses of a host that has sent a verified request, and revives a dead one.
+
+    If its inboxes still fail, the next pause is as long as it would have been.
+    """
+    now = timezone.now()
+    host = find_first(Host, _MAY_RESUME, name=name, now=now, dead_since=now - DEAD_AFTER)
+    if host is None:
+        return
+    with atomic("federation"):
+        unchanged_host = Host.objects.filter(id=host.id, firm_until=host.firm_until)
+        if unchanged_host.update(paused_until=None, firm_until=now + RESUMING_INTERVAL):
+            if host.is_dead:
+                _forget_failures([name])
+            _end_pauses(name, FailingInbox.objects.filter(firm_until__lte=now))
 
 
 def retry(names: Collection[str]) -> None:
     """Makes the hosts' deliveries due, and forgets their failures."""
-    with atomic("federation"):
-        Host.objects.filter(name__in=names).update(paused_until=None)
-        record_success(names)
-        wake(Lane.objects.filter(host__in=names))
+    for name in names:
+        with atomic("federation"):
+            Host.objects.filter(name=name).update(paused_until=None, firm_until=None)
+            _forget_failures([name])
+            _end_pauses(name, FailingInbox.objects.all())
+            waiting.end_waits(name, Q(waits_for=Wait.REFUSAL))
+
+
+def _end_pauses(name: str, inboxes: QuerySet[FailingInbox]) -> None:
+    waiting.lock(name)
+    paused_inboxes = inboxes.filter(host=name, paused_until__isnull=False)
+    waiting.end_waits(name, Q(waits_for=Wait.PAUSE, inbox__in=paused_inboxes.values("url")))
+    paused_inboxes.update(paused_until=timezone.now())
+    wake(Lane.objects.filter(host=name))
 
 
 def wake(waiting_lanes: QuerySet[Lane]) -> None:

@@ -22,10 +22,11 @@ from federation.models import (
     SentLike,
     SharedTweet,
 )
+from federation.protocol import uris
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.services import keys
-from federation.services.delivery import holders, queueing
+from federation.services.delivery import holders, keeping, queueing
 from federation.services.delivery.queueing import Broadcast
 from grpc_services.clients import accounts, sharing
 
@@ -101,7 +102,8 @@ def _queue(addressees: Mapping[Broadcast, Collection[str]], *, is_direct: bool) 
         return
     for broadcast, inboxes in addressees.items():
         with atomic("federation"):
-            queueing.queue_for_inboxes(broadcast, sorted(inboxes), even_if_dead=True)
+            for_recipients = broadcast._replace(is_for_holders=False)
+            queueing.queue_for_inboxes(for_recipients, sorted(inboxes), even_if_dead=True)
 
 
 def change_recipients(tweet_id: int, changed_ids: Collection[int]) -> None:
@@ -114,7 +116,7 @@ def change_recipients(tweet_id: int, changed_ids: Collection[int]) -> None:
     queueing.mark_shared([entry])
     former_inboxes = _list_addressees(tweet_id)
     lost_inboxes = former_inboxes - entry.inboxes if entry.is_restricted else set()
-    lost_inboxes -= entries.find_inboxes_with_readers(entry, lost_inboxes)
+    lost_inboxes -= _find_inboxes_of_reading_hosts(entry, lost_inboxes)
     with atomic("federation"):
         _add_addressees(entry)
         Addressee.objects.filter(entry_id=tweet_id, inbox__in=lost_inboxes).delete()
@@ -123,6 +125,17 @@ def change_recipients(tweet_id: int, changed_ids: Collection[int]) -> None:
             (Kind.DELETE, lost_inboxes),
         ):
             queueing.queue_for_inboxes(Broadcast(kind, entry.sender_id, tweet_id), sorted(inboxes))
+
+
+def _find_inboxes_of_reading_hosts(entry: SharedEntry, inboxes: Collection[str]) -> set[str]:
+    """Returns the inboxes whose host has a reader. A `Delete` would take the tweet from them."""
+    hosts = {*map(uris.host_of_stored, inboxes)}
+    holding = Holder.objects.filter(user_id=entry.sender_id, host__in=hosts)
+    candidates = {*inboxes, *entry.inboxes, *holding.values_list("inbox", flat=True)}
+    reading_hosts = {
+        *map(uris.host_of_stored, entries.find_inboxes_with_readers(entry, candidates))
+    }
+    return {inbox for inbox in inboxes if uris.host_of_stored(inbox) in reading_hosts}
 
 
 def publish_edits(times: Mapping[int, datetime], *, is_amendment: bool = False) -> None:
@@ -181,6 +194,7 @@ def publish_account_deletion(user_id: int) -> None:
     """Queues the `Delete`. Once it is delivered, `pruning` erases the user's rows."""
     SentBlock.objects.filter(user_id=user_id, is_withheld=True).delete()
     SentFollow.objects.filter(user_id=user_id).delete()
+    keeping.forget_blocks(user_id)
     if find_held([user_id]) or SharedTweet.objects.filter(user_id=user_id).exists():
         keys.get_key(user_id)  # the key's row records the deletion
     queueing.queue_broadcast(Broadcast(Kind.DELETE_ACTOR, user_id, user_id, is_for_holders=True))

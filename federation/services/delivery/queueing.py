@@ -1,5 +1,6 @@
 """Turns activities into `Delivery` rows, one for each inbox."""
 
+from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import timedelta
 from functools import cache
@@ -17,7 +18,6 @@ from federation.models import (
     Follower,
     Holder,
     Host,
-    Job,
     Key,
     Kind,
     Lane,
@@ -27,12 +27,11 @@ from federation.protocol import uris
 from federation.protocol.notes import SharedEntry
 from federation.selectors import policies
 from federation.services import lanes
-from federation.services.delivery import holders
+from federation.services.delivery import holders, losses, waiting
 from messaging import outbox
 from messaging.events import DeliverySliced
 
 SLICE_SIZE = 1000  # in inboxes
-LANES_PER_HOST = 4
 # A delivery outlasts an outage of a week, and the pause after it.
 LIFETIME, DURABLE_LIFETIME = timedelta(days=8), timedelta(days=90)
 
@@ -119,43 +118,53 @@ def queue_for_inboxes(
 
 def _build_deliveries(broadcast: Broadcast, inboxes: Iterable[str]) -> list[Delivery]:
     columns = broadcast._asdict()
-    del columns["author_id"], columns["is_for_holders"]
+    del columns["author_id"]
+    columns["is_for_host"] = columns.pop("is_for_holders")
     return [Delivery(inbox=inbox, **columns) for inbox in inboxes]
 
 
 def queue_for_actor(actor: Actor, *kinds: Kind, **columns: int | str) -> None:
     """Queues activities about one person. `columns` are those of `Delivery`."""
+    deliveries = [
+        Delivery(kind=kind, inbox=_choose_inbox(actor, kind), actor_uri=actor.uri, **columns)
+        for kind in kinds
+    ]
     with atomic("federation"):
-        queue(
-            [
-                Delivery(kind=kind, inbox=actor.inbox, actor_uri=actor.uri, **columns)
-                for kind in kinds
-            ]
-        )
+        waiting.put_kept_first(queue(deliveries))
 
 
-def queue(deliveries: Sequence[Delivery], *, even_if_dead: bool = False) -> None:
-    """Stores deliveries in the caller's transaction. Dead and barred hosts get durable ones
-    only.
+def _choose_inbox(actor: Actor, kind: Kind) -> str:
+    """Some shared inboxes refuse a `Follow`, because Mastodon never sends one there."""
+    return (kind in (Kind.FOLLOW, Kind.UNDO_FOLLOW) and actor.own_inbox) or actor.inbox
+
+
+def queue(deliveries: Sequence[Delivery], *, even_if_dead: bool = False) -> list[Delivery]:
+    """Stores deliveries in the caller's transaction, and returns the stored ones.
+
+    Dead and barred hosts get only those that are durable.
     """
     now = timezone.now()
     host_policies = policies.get_policies({uris.host_of_stored(row.inbox) for row in deliveries})
     dead_hosts = Host.objects.filter(name__in=host_policies, failing_since__lt=now - DEAD_AFTER)
     dead_names = set() if even_if_dead else set(dead_hosts.values_list("name", flat=True))
     used_lanes: dict[tuple[str, int], Lane] = {}
-    rows = []
+    rows, dropped_rows = [], defaultdict(list)
     for row in deliveries:
         host, is_durable = uris.host_of_stored(row.inbox), row.kind in DURABLE_KINDS
         if not is_durable and (host in dead_names or not host_policies[host].may_talk):
+            dropped_rows["out_dead" if host_policies[host].may_talk else "out_barred"].append(row)
             continue
-        key = (host, row.sender_id % LANES_PER_HOST)
+        key = (host, row.sender_id % waiting.LANES_PER_HOST)
         if key not in used_lanes:
-            used_lanes[key] = lanes.lane_of(Job.SEND, *key)
+            used_lanes[key] = waiting.lane_of(host, row.sender_id)
         row.lane_id = used_lanes[key].id
         row.expires_at = now + (DURABLE_LIFETIME if is_durable else LIFETIME)
         rows.append(row)
     lanes.open_lanes(used_lanes.values())
     Delivery.objects.bulk_create(rows, ignore_conflicts=True)
+    for reason, lost_rows in dropped_rows.items():
+        losses.count(lost_rows, reason)
+    return rows
 
 
 def mark_shared(entries: Iterable[SharedEntry]) -> None:

@@ -46,8 +46,7 @@ def _sync_follow(row: Follower, relation: Relation) -> None:
     elif not relation.requested and stored_row.delete()[0]:
         kinds = [Kind.REJECT]
         if row.is_accepted and not relation.is_blocked:
-            # Some servers ignore the `Reject` of an accepted follow, but obey a block.
-            kinds += [Kind.BLOCK, Kind.UNDO_BLOCK]
+            kinds += [Kind.BLOCK, Kind.UNDO_BLOCK]  # `endings` decides whether they are sent
     queueing.queue_for_actor(
         row.actor, *kinds, sender_id=row.user_id, subject_id=new_id(), follow_uri=row.follow_uri
     )

@@ -1,21 +1,21 @@
 """Sends deliveries. Each lane has one request in flight, so a host that hangs delays no other."""
 
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from concurrent.futures import Future, wait
 from typing import NamedTuple
 
-from django.db.models import OuterRef, Subquery, Value
+from django.db.models import OuterRef, Q, Subquery, Value
 from django.utils import timezone
 
 from common.batches import batched
 from common.observability.metrics import FEDERATION_DELIVERIES
 from common.outgoing import client as outgoing
-from federation.models import Delivery, Host, Job, Lane
+from federation.models import DURABLE_KINDS, Delivery, Host, Job, Lane, Wait
 from federation.protocol import signatures, uris
-from federation.selectors import policies
+from federation.selectors import inboxes, policies
 from federation.services import keys, lanes
-from federation.services.delivery import composing, hosts, responses
+from federation.services.delivery import composing, endings, hosts, losses, responses, waiting
 from federation.services.lanes import Leases
 
 MAX_LANES = 500
@@ -44,6 +44,7 @@ class Sender:
         self._leases.update()
         if not self._leases.lanes and not self._requests:
             return False
+        self._resume_waiting()
         free_lanes = [lane for id, lane in self._leases.lanes.items() if id not in self._requests]
         futures = [
             future
@@ -58,12 +59,25 @@ class Sender:
         self._finish()
         return True
 
+    def _resume_waiting(self) -> None:
+        side_lanes = {
+            id: lane.host
+            for id, lane in self._leases.lanes.items()
+            if id not in self._requests and id == waiting.side_lane_id(lane.host)
+        }
+        for host in side_lanes.values():
+            waiting.resume(host)
+        rows = Delivery.objects.all()
+        self._leases.release(side_lanes, rows=rows, not_before=waiting.EARLIEST_END)
+
     def _take_next(self, free_lanes: Collection[Lane]) -> list[Delivery]:
         """Returns the oldest delivery of each lane that may send, and releases the other lanes."""
         now, rows = timezone.now(), Delivery.objects.all()
         host_policies = policies.get_policies({lane.host for lane in free_lanes})
         paused_hosts = Host.objects.filter(name__in=host_policies, paused_until__gt=now)
         paused_names = set(paused_hosts.values_list("name", flat=True))
+        # This is read first. Otherwise a new delivery could overtake those that have just returned.
+        paused_inboxes = hosts.list_paused_inboxes(host_policies)
         barred_ids = {lane.id for lane in free_lanes if not host_policies[lane.host].may_talk}
         ready_ids = {
             lane.id
@@ -78,11 +92,11 @@ class Sender:
         end_of_pause = Subquery(Host.objects.filter(name=OuterRef("host")).values("paused_until"))
         self._leases.release(resting_ids - barred_ids, rows=rows, not_before=end_of_pause)
         self._leases.release(barred_ids, rows=rows, not_before=Value(now + hosts.MAX_PAUSE))
-        return deliveries
+        return _hold_back(deliveries, paused_inboxes)
 
     def _start(self, deliveries: Sequence[Delivery]) -> list[Future[outgoing.Response]]:
         bodies = composing.compose(deliveries)
-        _delete({row.id: "skipped" for row in deliveries if row.id not in bodies})
+        _skip([row for row in deliveries if row.id not in bodies], "out_skipped")
         rows = [row for row in deliveries if row.id in bodies]
         private_keys = keys.get_keys({row.sender_id for row in rows})
         posts = []
@@ -103,18 +117,39 @@ class Sender:
         if not done:
             return
         results = {request.delivery.id: responses.record(*request) for request in done}
-        final_results = {id: result for id, result in results.items() if result != "retried"}
-        _delete(final_results)
-        FEDERATION_DELIVERIES.labels("retried").inc(len(results) - len(final_results))
+        _delete([id for id, result in results.items() if result in ("sent", "refused")])
+        for result, count in Counter(results.values()).items():
+            FEDERATION_DELIVERIES.labels(result).inc(count)
         hosts.record_success(
-            {request.host for request in done if results[request.delivery.id] == "sent"}
+            {request.delivery.inbox for request in done if results[request.delivery.id] == "sent"}
         )
         for request in done:
             del self._requests[request.delivery.lane_id]
 
 
-def _delete(results: Mapping[int, str]) -> None:
-    if results:
-        Delivery.objects.filter(id__in=results).delete()
-    for result, count in Counter(results.values()).items():
-        FEDERATION_DELIVERIES.labels(result).inc(count)
+def _hold_back(heads: Sequence[Delivery], paused_inboxes: Collection[str]) -> list[Delivery]:
+    """Returns the deliveries that may go now. The others leave their lanes, or are dropped."""
+    barred_ids, ready_rows = inboxes.find_barred(heads), []
+    for row in heads:
+        if row.id in barred_ids and row.kind not in DURABLE_KINDS:
+            _skip([row], "out_barred")
+        elif row.id in barred_ids:
+            related = Q(inbox=row.inbox, actor_uri=row.actor_uri, kind__in=DURABLE_KINDS)
+            waiting.set_aside(row, related, Wait.RULE, timezone.now() + hosts.MAX_PAUSE)
+        elif row.inbox in paused_inboxes:
+            hosts.step_aside(row)
+        elif row.kind not in endings.KINDS or endings.prepare(row):
+            ready_rows.append(row)
+    return ready_rows
+
+
+def _skip(deliveries: Collection[Delivery], reason: str) -> None:
+    if deliveries:
+        _delete([row.id for row in deliveries])
+        FEDERATION_DELIVERIES.labels("skipped").inc(len(deliveries))
+        losses.count(deliveries, reason)
+
+
+def _delete(ids: Collection[int]) -> None:
+    if ids:
+        Delivery.objects.filter(id__in=ids).delete()

@@ -22,8 +22,10 @@ from common.fediverse.ids import user_uri
 from common.outgoing import client
 from federation.handlers import WORKER
 from federation.models import (
+    Delivery,
     DomainRule,
     Download,
+    FailingInbox,
     Host,
     ImportLookup,
     Incoming,
@@ -88,7 +90,9 @@ class Network:
         for model in (Lane, Incoming, Unverified, Refresh, Download, ImportLookup):
             model.objects.update(due_at=timezone.now())
         Lane.objects.update(leased_until=None)
-        Host.objects.update(paused_until=None)
+        Host.objects.update(paused_until=None, firm_until=None)
+        FailingInbox.objects.exclude(paused_until=None).update(paused_until=timezone.now())
+        Delivery.objects.exclude(waits_until=None).update(waits_until=timezone.now())
         KeyFetch.objects.update(expires_at=timezone.now())
 
     def post(self, person: Person, activity: Any, changes: Any = None) -> Any:

@@ -1,5 +1,6 @@
 import logging
 from collections import Counter
+from functools import partial
 
 import pytest
 from django.test import Client
@@ -7,6 +8,7 @@ from django.test import Client
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from tests.support.features.federating import share
 from tests.support.features.moderation import make_moderator
+from tests.support.servers.acting_peers import Server
 from tests.support.servers.peers import Person
 from tests.unit.mastodon_api.conftest import alices  # noqa: F401 fixture
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
@@ -79,3 +81,9 @@ def emil(fediverse):
 def feed(as_alice):
     """Returns the texts in alice's feed."""
     return lambda: [tweet["content"] for tweet in as_alice.get("/feed").json()["tweets"]]
+
+
+@pytest.fixture
+def serve(fediverse):
+    """Returns a function that starts a server with the habits of a profile."""
+    return partial(Server, fediverse)

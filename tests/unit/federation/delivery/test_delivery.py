@@ -7,7 +7,7 @@ from django.db.models import F
 from django.utils import timezone
 
 from accounts import services as accounts
-from common.fediverse.ids import tweet_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import (
     Delivery,
     Host,
@@ -151,3 +151,44 @@ def test_a_host_that_responds_to_everything_with_500_loses_nothing(fediverse, pe
     fediverse.run()
 
     assert peer.take_types() == ["Reject", "Block", "Undo"]
+
+
+@pytest.mark.parametrize(
+    ("headers", "types"), [({}, ["Create", "Accept"]), ({"Retry-After": "60"}, [])]
+)
+def test_a_request_ends_a_pause_unless_the_host_has_asked_for_it(
+    fediverse, peer, alice, post, headers, types
+):
+    peer.routes["/inbox"] = respond(503, headers=headers)
+    post()
+    fediverse.run()
+    peer.routes["/inbox"] = peer.accept
+
+    fediverse.send(Person(peer, "emil"), "Follow", user_uri(alice.id))
+
+    assert peer.take_types() == types
+
+
+def test_requests_end_a_pause_once_in_five_minutes(fediverse, peer, dora, post):
+    peer.routes["/inbox"] = respond(503)
+    uri = tweet_uri(post())
+    fediverse.run()
+
+    for _ in range(3):
+        fediverse.send(dora, "Like", uri)
+    assert (len(peer.received), pause_in_seconds()) == (2, 30)
+
+    Host.objects.update(firm_until=F("firm_until") - timedelta(minutes=5))
+    fediverse.send(dora, "Like", uri)
+    assert (len(peer.received), pause_in_seconds()) == (3, 60)
+
+
+def test_a_403_of_a_shared_inbox_is_final_even_for_a_deletion(fediverse, peer, as_alice, post):
+    id = post()
+    fediverse.run()
+    peer.routes["/inbox"] = respond(403)
+
+    as_alice.delete(f"/tweet/{id}")
+    fediverse.run()
+
+    assert not Delivery.objects.exists()

@@ -1,0 +1,119 @@
+"""One host's page, which shows why activities from it or to it did not arrive."""
+
+from typing import NamedTuple
+
+from django.contrib import admin
+from django.db.models import Count
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.safestring import SafeString
+
+from common.admin import format_admin_time
+from federation import errors
+from federation.models import FailedAttempt, FailingInbox, Host, Refusal, Wait
+from federation.selectors import policies
+from federation.services.delivery import losses, waiting
+
+_MAX_INBOXES = 20
+_WAITS = {
+    Wait.PAUSE: "Their inbox is paused.",
+    Wait.REFUSAL: "The inboxes that were tried have refused them. They are tried once a day.",
+    Wait.RULE: "They are for people whose own host is suspended, or not allowed.",
+    Wait.CONFIRMATION: "The host may still confirm that a member has removed a follower.",
+}
+
+
+class _Table(NamedTuple):
+    title: str
+    headings: tuple[str, ...]
+    rows: list[tuple[object, ...]]
+
+
+def render_link(name: str) -> SafeString:
+    return format_html('<a href="{}">{}</a>', reverse("admin:federation_host", args=[name]), name)
+
+
+def format_state(host: Host) -> str:
+    if host.failing_since is None:
+        return "Reachable"
+    since = format_admin_time(host.failing_since)
+    return f"Dead; failing since {since}" if host.is_dead else f"Failing since {since}"
+
+
+def show(request: HttpRequest, name: str) -> HttpResponse:
+    """Serves a host that has only sent something, too. That one has no `Host`."""
+    host = Host.objects.filter(name=name).first()
+    refusals = list(Refusal.objects.filter(host=name).order_by("-last_at"))
+    if not host and not refusals:
+        raise Http404
+    tables = [
+        _list_attempts(name),
+        _list_drops("Dropped activities to this host", refusals, losses.REASONS),
+        _list_drops("Dropped activities from this host", refusals, errors.REASONS),
+        _list_waits(name),
+        _list_inboxes(name),
+    ]
+    context = {
+        **admin.site.each_context(request),
+        "title": name,
+        "state": format_state(host) if host else "Nothing was sent to it yet",
+        "may_talk": policies.may_talk_to(name),
+        "tables": tables,
+    }
+    return render(request, "federation/host.html", context)
+
+
+def _list_attempts(name: str) -> _Table:
+    return _Table(
+        "Its last refusals and failures",
+        ("Time", "Activity", "Error", "Outcome", "Inbox"),
+        [
+            (
+                format_admin_time(attempt.at),
+                attempt.get_kind_display(),
+                attempt.error,
+                attempt.get_outcome_display(),
+                attempt.inbox.removeprefix(f"https://{name}"),
+            )
+            for attempt in FailedAttempt.objects.filter(host=name).order_by("-id")
+        ],
+    )
+
+
+def _list_drops(title: str, refusals: list[Refusal], explanations: dict[str, str]) -> _Table:
+    return _Table(
+        title,
+        ("Reason", "Count", "Latest"),
+        [
+            (explanations[row.reason], row.count, format_admin_time(row.last_at))
+            for row in refusals
+            if row.reason in explanations
+        ],
+    )
+
+
+def _list_waits(name: str) -> _Table:
+    counts = waiting.select_waiting(name).values_list("waits_for").annotate(Count("id"))
+    return _Table(
+        "Activities that are set aside",
+        ("Reason", "Count"),
+        [(_WAITS[Wait(reason)], count) for reason, count in counts if reason],
+    )
+
+
+def _list_inboxes(name: str) -> _Table:
+    inboxes = FailingInbox.objects.filter(host=name).order_by("-num_failures")[:_MAX_INBOXES]
+    return _Table(
+        "Failing inboxes of single people",
+        ("Inbox", "Failures", "Paused until"),
+        [
+            (
+                inbox.url.removeprefix(f"https://{name}"),
+                inbox.num_failures,
+                format_admin_time(inbox.paused_until) if inbox.paused_until else "",
+            )
+            for inbox in inboxes
+        ],
+    )

@@ -1,0 +1,75 @@
+"""The habits of real servers, as their sources, manuals and bug reports describe them."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+
+@dataclass(frozen=True)
+class Profile:
+    name: str
+    has_shared_inbox: bool = True
+    has_inboxes_elsewhere: bool = False
+    # A person's inbox responds with 403 to everything from somebody whom that person blocks.
+    refuses_the_blocked: bool = False
+    ignores_late_reject: bool = False
+    # It sends an `Undo` or a `Reject` for each follow that a `Reject` or a `Block` has ended.
+    reports_ended_follows: bool = False
+    # A second follow or like has the id of the first.
+    reuses_ids: bool = False
+    # Its times have whole seconds, so a quick edit's `updated` equals `published`.
+    has_whole_seconds: bool = False
+    # Its signatures name the actor in place of the key.
+    signs_as_actor: bool = False
+    # `inReplyTo` has the URL of a post's page, and the reply has no `Mention`.
+    replies_to_pages: bool = False
+    # Its people post in a `Group`, which is followed, and which wraps their activities.
+    has_communities: bool = False
+    forwards_replies: bool = False
+    can_follow: bool = True
+    can_block: bool = True
+    post_type: str = "Note"
+    # the properties of a post with a content warning
+    warning: Mapping[str, Any] = field(
+        default_factory=lambda: {"sensitive": True, "summary": "spoilers"}
+    )
+
+    def __str__(self) -> str:
+        return self.name
+
+
+MASTODON = Profile(
+    "Mastodon",
+    reports_ended_follows=True,
+    forwards_replies=True,
+    warning={"sensitive": True, "summary": "<spoilers>"},
+)
+GOTOSOCIAL = Profile(
+    "GoToSocial",
+    has_shared_inbox=False,
+    refuses_the_blocked=True,
+    ignores_late_reject=True,
+    has_whole_seconds=True,
+)
+MISSKEY = Profile("Misskey", warning={"sensitive": True, "summary": "\u200b"})
+LEMMY = Profile(
+    "Lemmy",
+    has_communities=True,
+    can_follow=False,
+    can_block=False,
+    post_type="Page",
+    warning={"sensitive": True},
+)
+PIXELFED = Profile("Pixelfed", reuses_ids=True)
+PEERTUBE = Profile(
+    "PeerTube", signs_as_actor=True, can_follow=False, can_block=False, post_type="Video"
+)
+WORDPRESS = Profile(
+    "WordPress",
+    has_shared_inbox=False,
+    has_inboxes_elsewhere=True,
+    replies_to_pages=True,
+    can_block=False,
+    post_type="Article",
+)
+PROFILES = (MASTODON, GOTOSOCIAL, MISSKEY, LEMMY, PIXELFED, PEERTUBE, WORDPRESS)

@@ -1,0 +1,131 @@
+"""Random actions on both sides, with failing inboxes and delays, end in agreement.
+
+The protocol forces these exceptions:
+
+- A server that refuses everything from a blocked sender cannot learn of that sender's own block of
+  the blocker, or of its end. It also keeps a deleted post while all of its known people block the
+  author. Both last only as long as the blocks.
+- A `Follow` and a `Block` of the same two people may cross on the way. A server that ends follows
+  without a word then leaves the other side with a follow that it has forgotten.
+"""
+
+import random
+from contextlib import suppress
+
+import pytest
+
+from accounts import services as accounts
+from common.errors import ServiceError
+from common.fediverse.ids import tweet_uri, user_uri
+from federation.models import Delivery, Incoming, Wait
+from tests.support.features.beliefs import read_ours, read_theirs
+from tests.support.features.federating import share
+from tests.support.servers.profiles import GOTOSOCIAL, MASTODON, MISSKEY, PIXELFED, WORDPRESS
+
+NUM_STEPS = 60
+QUICK_CASES = [(MASTODON, 1), (GOTOSOCIAL, 2), (GOTOSOCIAL, 3), (PIXELFED, 4)]
+LONG_CASES = [
+    pytest.param(profile, seed, marks=pytest.mark.long)
+    for profile in (MASTODON, GOTOSOCIAL, MISSKEY, PIXELFED, WORDPRESS)
+    for seed in range(10, 14)
+]
+
+
+class World:
+    def __init__(self, server, clients, seed):
+        self.server, self.network, self.clients = server, server.network, clients
+        self.random = random.Random(seed)
+        self.people = [server.add_person(name) for name in ("xia", "yuki")]
+        self.ids = {person: self.network.look_up(person.uri).result_id for person in self.people}
+        self.tweets, self.deleted_uris, self.log = [], set(), []
+
+    def step(self):
+        member, person = self.random.choice([*self.clients]), self.random.choice(self.people)
+        act = self.random.choices(
+            [self.act_here, self.act_there, self.write, self.pass_time], weights=[3, 3, 1, 5]
+        )[0]
+        self.log.append(f"{member.username}, {person.handle[:3]}: {act(member, person)}")
+
+    def act_here(self, member, person):
+        follow = {"follower_id": member.id, "following_id": self.ids[person]}
+        pair = {"user_id": member.id, "target_id": self.ids[person]}
+        act, arguments = self.random.choice(
+            [
+                *[(accounts.follow, follow)] * 3,
+                (accounts.unfollow, follow),
+                *[(accounts.remove_follower, pair), (accounts.unblock, pair)] * 2,
+                (accounts.block, pair),
+            ]
+        )
+        with suppress(ServiceError):  # for example, a block forbids the follow
+            act(**arguments)
+        return f"we {act.__name__}"
+
+    def act_there(self, member, person):
+        server = self.server
+        blocking = (
+            [server.block, server.unblock, server.unblock] if server.profile.can_block else []
+        )
+        act = self.random.choice(
+            [*[server.follow] * 3, server.unfollow, server.remove_follower, *blocking]
+        )
+        act(person, user_uri(member.id))
+        return f"they {act.__name__}"
+
+    def write(self, member, person):
+        if not self.tweets or self.random.random() < 0.5:
+            visibility = self.random.choice(["public", "followers"])
+            body = {"content": f"hello @{person.handle}", "visibility": visibility}
+            self.tweets.append((member, self.clients[member].post("/tweet", body).json()["tweet"]))
+            return f"post for {visibility}"
+        return self.delete(self.random.randrange(len(self.tweets)))
+
+    def delete(self, index):
+        author, tweet = self.tweets.pop(index)
+        self.clients[author].delete(f"/tweet/{tweet['id']}")
+        self.deleted_uris.add(tweet_uri(tweet["id"]))
+        return "delete"
+
+    def pass_time(self, member, person):
+        inboxes = self.random.sample(self.server.list_inboxes(), self.random.choice([0, 0, 1]))
+        self.server.failures = {inbox: self.random.choice([429, 503, 504]) for inbox in inboxes}
+        self.server.deliver(count := self.random.randrange(5))
+        if has_waited := self.random.random() < 0.6:
+            self.network.end_pauses()
+        self.network.run()
+        return f"{count} arrive, {has_waited=}, failures {self.server.failures}"
+
+    def settle(self):
+        self.server.failures = {}
+        for _ in range(5):
+            self.network.end_pauses()
+            self.server.settle()
+        assert not Delivery.objects.exclude(waits_for=Wait.REFUSAL).exists()
+        assert not Incoming.objects.exists()
+
+    def end_their_blocks(self):
+        for blocker, blocked in list(self.server.blocks):
+            if blocker in self.server.people:
+                self.server.unblock(self.server.people[blocker], blocked)
+        self.server.settle()
+
+
+@pytest.mark.parametrize(("profile", "seed"), [*QUICK_CASES, *LONG_CASES], ids=str)
+def test_both_sides_agree_once_everything_has_settled(serve, alice, bob, sign_in, profile, seed):
+    server = serve(profile)
+    world = World(server, {member: sign_in(member) for member in (alice, share(bob))}, seed)
+
+    for _ in range(NUM_STEPS):
+        world.step()
+    if world.tweets:
+        world.delete(0)
+    world.settle()
+    if profile.refuses_the_blocked:
+        world.end_their_blocks()
+
+    ours, theirs, log = read_ours(server), read_theirs(server), "\n".join(world.log)
+    assert ours.follows == theirs.follows, log
+    assert ours.requests == theirs.requests == set(), log
+    assert ours.blocks == theirs.blocks, log
+    assert world.deleted_uris.isdisjoint(server.copies), log
+    assert not Delivery.objects.exists(), log

@@ -1,0 +1,121 @@
+"""A member and a person on each kind of server go through a whole story, and end in agreement."""
+
+import pytest
+
+from accounts import services as accounts
+from common.fediverse.ids import tweet_uri, user_uri
+from federation.models import Delivery, Incoming, Unverified
+from tests.support.features.beliefs import read_ours, read_theirs
+from tests.support.features.federating import account_of, tweet_of
+from tests.support.servers.peers import Person
+from tests.support.servers.profiles import PROFILES
+
+
+class Story:
+    """Each chapter ends with both sides believing the same."""
+
+    def __init__(self, server, alice, client):
+        self.server, self.profile, self.client = server, server.profile, client
+        self.alice, self.alice_uri = alice, user_uri(alice.id)
+        self.xia = server.add_person("xia")
+        self.followed = server.community or self.xia
+
+    def agree(self):
+        self.server.settle()
+        ours = read_ours(self.server)
+        assert ours == read_theirs(self.server)
+        return ours
+
+    def write(self, path, content):
+        response = self.client.post(path, {"content": content})
+        assert response.status_code == 200, response.content
+        return response.json()["tweet"]["id"]
+
+    def follow(self):
+        followed_id = self.server.network.look_up(self.followed.handle).result_id
+        accounts.follow(follower_id=self.alice.id, following_id=followed_id)
+        if self.profile.can_follow:
+            self.server.follow(self.xia, self.alice_uri)
+        assert len(self.agree().follows) == 1 + self.profile.can_follow
+
+    def post(self):
+        self.her_post = self.server.post(self.xia, "Snow", **self.profile.warning)
+        self.agree()
+        [shown] = self.client.get("/feed").json()["tweets"]
+        assert (shown["uri"], bool(shown["content_warning"])) == (self.her_post["id"], True)
+
+    def reply(self):
+        self.our_id = self.write(f"/tweet/{tweet_of(self.her_post).id}/reply", "Where?")
+        self.agree()
+        self.her_reply = self.server.reply(
+            self.xia, self.server.copies[tweet_uri(self.our_id)], "Here"
+        )
+        self.agree()
+        assert str(tweet_of(self.her_reply).parent_id) == self.our_id
+
+    def get_a_strangers_reply(self):
+        stranger = Person(self.server.network.add_peer(), "emil")
+        reply = stranger.note("Lovely", inReplyTo=self.her_post["id"])
+        self.server.posts[reply["id"]] = reply
+        self.server.forward(self.xia, stranger.activity("Create", reply))
+        self.agree()
+        assert tweet_of(reply).parent_id == tweet_of(self.her_post).id
+
+    def like(self):
+        self.client.post(f"/tweet/{tweet_of(self.her_post).id}/like")
+        for act in (self.server.like, self.server.unlike, self.server.like):
+            act(self.xia, tweet_uri(self.our_id))
+            likes = self.agree().likes
+        assert len(likes) == 2
+
+    def edit(self):
+        self.client.patch(f"/tweet/{self.our_id}", {"content": "Where is it?"})
+        self.server.edit(self.her_post, "Much snow")
+        assert {"Where is it?", "Much snow"} <= set(self.agree().posts.values())
+
+    def block_and_unblock(self):
+        pair = {"user_id": self.alice.id, "target_id": account_of(self.followed).id}
+        accounts.block(**pair)
+        self.server.settle()
+        assert self.server.follows == {}
+        if self.profile.can_block:
+            self.server.block(self.xia, self.alice_uri)
+            self.server.settle()
+            assert len(read_ours(self.server).blocks) == len(self.server.blocks) == 2
+        accounts.unblock(**pair)
+        self.server.settle()
+        self.server.unblock(self.xia, self.alice_uri)
+        assert self.agree().blocks == set()
+
+    def unfollow(self):
+        accounts.unfollow(follower_id=self.alice.id, following_id=account_of(self.followed).id)
+        self.server.unfollow(self.xia, self.alice_uri)
+        assert self.agree().follows == set()
+
+    def delete(self):
+        self.client.delete(f"/tweet/{self.our_id}")
+        for post in (self.her_reply, self.her_post):
+            self.server.delete(post)
+        assert set(self.agree().posts.values()) <= {"Lovely"}
+        accounts.delete_user(user_id=self.alice.id)
+        assert self.agree().follows == set()
+
+
+@pytest.mark.parametrize("profile", PROFILES, ids=str)
+def test_both_sides_agree_throughout_a_whole_story(serve, profile, alice, as_alice):
+    story = Story(serve(profile), alice, as_alice)
+
+    story.follow()
+    story.post()
+    story.reply()
+    if profile.forwards_replies:
+        story.get_a_strangers_reply()
+    story.like()
+    story.edit()
+    story.block_and_unblock()
+    story.follow()
+    story.unfollow()
+    story.follow()
+    story.delete()
+
+    assert [model.objects.count() for model in (Delivery, Incoming, Unverified)] == [0, 0, 0]
