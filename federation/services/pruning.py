@@ -6,7 +6,7 @@ from datetime import timedelta
 from django.db.models import Exists, Model, OuterRef
 from django.utils import timezone
 
-from common.database.transactions import prune
+from common.database.transactions import PRUNE_BATCH_SIZE, prune
 from common.ids import first_id_at
 from common.observability.metrics import FEDERATION_DELIVERIES
 from federation.models import (
@@ -14,6 +14,8 @@ from federation.models import (
     Addressee,
     BarredActor,
     Delivery,
+    FailedAttempt,
+    FailingInbox,
     Follower,
     Holder,
     ImportLookup,
@@ -29,6 +31,7 @@ from federation.models import (
     Unverified,
     Withdrawal,
 )
+from federation.services.delivery import losses
 
 UNDO_MEMORY = timedelta(days=7)
 _BAR_LIFETIME = timedelta(days=365)
@@ -54,8 +57,6 @@ _USER_TABLES: tuple[tuple[type[Model], str], ...] = (
 def prune_federation() -> int:
     """Deletes a batch of each kind. Returns the number of rows."""
     now = timezone.now()
-    num_expired = prune(Delivery.objects.filter(expires_at__lt=now), by="expires_at")
-    FEDERATION_DELIVERIES.labels("expired").inc(num_expired)
     unused_actors = Actor.objects.filter(
         admitted_at=None,
         id__lt=first_id_at(now - _UNUSED_ACTOR_LIFETIME),
@@ -64,7 +65,9 @@ def prune_federation() -> int:
         withdrawals=None,
     )
     return (
-        num_expired
+        _expire_deliveries()
+        + prune(FailedAttempt.objects.filter(at__lt=now - _REFUSAL_LIFETIME), by="at")
+        + prune(FailingInbox.objects.filter(firm_until__lt=now - _REFUSAL_LIFETIME), by="url")
         + prune(KeyFetch.objects.filter(expires_at__lt=now - _KEY_FETCH_MEMORY), by="expires_at")
         + prune(BarredActor.objects.filter(created_at__lt=now - _BAR_LIFETIME), by="created_at")
         + prune(Withdrawal.objects.filter(created_at__lt=now - UNDO_MEMORY), by="created_at")
@@ -75,6 +78,16 @@ def prune_federation() -> int:
         + prune(unused_actors, by="id")
         + _erase_deleted_users()
     )
+
+
+def _expire_deliveries() -> int:
+    expired_rows = Delivery.objects.filter(expires_at__lt=timezone.now())
+    rows = list(expired_rows.order_by("expires_at").only("inbox")[:PRUNE_BATCH_SIZE])
+    num_expired = expired_rows.filter(id__in=[row.id for row in rows]).delete()[0]
+    if num_expired:  # otherwise another process has counted them
+        FEDERATION_DELIVERIES.labels("expired").inc(num_expired)
+        losses.count(rows, "out_expired")
+    return num_expired
 
 
 def forget_reposts(post_ids: Collection[int]) -> None:

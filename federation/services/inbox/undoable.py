@@ -20,7 +20,7 @@ from federation.models import Actor, Delivery, Key, Kind, ReceivedActivity
 from federation.protocol.incoming import RESTRICTED_ANNOUNCE, Activity
 from federation.selectors import entries
 from federation.selectors.entries import has_ever_shared
-from federation.services.delivery import following, holders, queueing, relations
+from federation.services.delivery import following, holders, keeping, queueing, relations
 from federation.services.fetching import Fetcher, Task
 from federation.services.inbox import signed_times
 from federation.services.remote import actors, locked_reposts, posts
@@ -193,6 +193,8 @@ def _end_effect(actor: Actor, activity: Activity) -> None:
     """Ends the relation or the reaction, unless one of its activities is still in force."""
     if not activity.target_id or not actor.handle or _select_current(actor, activity).exists():
         return
+    if activity.type == "Block":
+        keeping.retry_after_block(actor, activity.target_id)
     # The row goes first, or the event of the unfollow would look like the follower's removal.
     if activity.type == "Follow":
         actor.follows.filter(user_id=activity.target_id).delete()

@@ -29,6 +29,7 @@ def read_counts():
 
 
 @pytest.mark.usefixtures("followed")
+@pytest.mark.django_db(transaction=True)
 def test_the_page_shows_refusals_and_drops_without_any_text(
     fediverse, peer, dora, post, moderator, path
 ):
@@ -77,6 +78,7 @@ def test_the_page_shows_a_paused_inbox_and_its_waiting_activities(
 
 
 @pytest.mark.usefixtures("followed")
+@pytest.mark.django_db(transaction=True)
 def test_each_way_of_dropping_a_delivery_is_counted(fediverse, peer, as_alice, post):
     peer.routes["/inbox"] = respond(503)
     deleted_id = post()

@@ -100,6 +100,7 @@ def test_an_actor_cannot_keep_a_deletion_from_a_third_host(
     fediverse, peer, emil, alice, bob, as_alice, post, path
 ):
     id = post()
+    emil.peer.routes["/made-up"] = respond(202)
     fediverse.follow(emil, share(bob))
     mallory = follow_with_inbox(fediverse, peer, alice, emil.peer.url + path)
     assert fediverse.get(tweet_uri(id), emil).status_code == 200
