@@ -30,6 +30,8 @@ class Server:
         self.people: dict[str, Person] = {}
         self.follows: dict[Pair, Json] = {}  # also requests
         self.accepted: set[Pair] = set()
+        # Requests that the site's `Block` has ended without a word. They may still reach the site.
+        self.crossed: set[Pair] = set()
         self.blocks: dict[Pair, Json] = {}
         self.likes: dict[Pair, Json] = {}  # by the actor and the post
         self.posts: dict[str, Json] = {}  # of its own people
@@ -82,6 +84,7 @@ class Server:
     def follow(self, person: Person, uri: str) -> None:
         if (person.uri, uri) not in self.follows and not self._has_block(person.uri, uri):
             self.follows[person.uri, uri] = self._send(person, "Follow", uri)
+            self.crossed.discard((person.uri, uri))
 
     def unfollow(self, person: Person, uri: str) -> None:
         if follow := self._end_follow((person.uri, uri)):
@@ -176,6 +179,8 @@ class Server:
                 self._apply_response(type, object)
             case "Block", _ if self.profile.can_block:
                 self.blocks[actor, object] = activity
+                if not self.profile.reports_ended_follows:
+                    self.crossed |= {(object, actor)} & (self.follows.keys() - self.accepted)
                 self._end_follows(self.people[object], actor)
             case "Like", _:
                 self.likes[actor, object] = activity

@@ -5,8 +5,8 @@ The protocol forces these exceptions:
 - A server that refuses everything from a blocked sender cannot learn of that sender's own block of
   the blocker, or of its end. It also keeps a deleted post while all of its known people block the
   author. Both last only as long as the blocks.
-- A `Follow` and a `Block` of the same two people may cross on the way. A server that ends follows
-  without a word then leaves the other side with a follow that it has forgotten.
+- A person's `Follow` may cross a member's `Block` and its `Undo` on the way. If their server ends
+  the request without a word, the site counts a follower until that person follows again.
 """
 
 import random
@@ -22,7 +22,7 @@ from tests.support.features.beliefs import read_ours, read_theirs
 from tests.support.features.federating import share
 from tests.support.servers.profiles import GOTOSOCIAL, MASTODON, MISSKEY, PIXELFED, WORDPRESS
 
-NUM_STEPS = 60
+NUM_ROUNDS, STEPS_PER_ROUND = 4, 20
 QUICK_CASES = [(MASTODON, 1), (GOTOSOCIAL, 2), (GOTOSOCIAL, 3), (PIXELFED, 4)]
 LONG_CASES = [
     pytest.param(profile, seed, marks=pytest.mark.long)
@@ -40,9 +40,11 @@ class World:
         self.tweets, self.deleted_uris, self.log = [], set(), []
 
     def step(self):
-        member, person = self.random.choice([*self.clients]), self.random.choice(self.people)
+        # Most steps concern the same two, so that their actions meet.
+        [member] = self.random.choices([*self.clients], weights=[4, 1])
+        [person] = self.random.choices(self.people, weights=[4, 1])
         act = self.random.choices(
-            [self.act_here, self.act_there, self.write, self.pass_time], weights=[3, 3, 1, 5]
+            [self.act_here, self.act_there, self.write, self.pass_time], weights=[4, 4, 2, 4]
         )[0]
         self.log.append(f"{member.username}, {person.handle[:3]}: {act(member, person)}")
 
@@ -78,10 +80,7 @@ class World:
             body = {"content": f"hello @{person.handle}", "visibility": visibility}
             self.tweets.append((member, self.clients[member].post("/tweet", body).json()["tweet"]))
             return f"post for {visibility}"
-        return self.delete(self.random.randrange(len(self.tweets)))
-
-    def delete(self, index):
-        author, tweet = self.tweets.pop(index)
+        author, tweet = self.tweets.pop(self.random.randrange(len(self.tweets)))
         self.clients[author].delete(f"/tweet/{tweet['id']}")
         self.deleted_uris.add(tweet_uri(tweet["id"]))
         return "delete"
@@ -100,6 +99,9 @@ class World:
         for _ in range(5):
             self.network.end_pauses()
             self.server.settle()
+            if not Delivery.objects.exclude(waits_for=Wait.REFUSAL).exists():
+                break
+        self.log.append("settled")
         assert not Delivery.objects.exclude(waits_for=Wait.REFUSAL).exists()
         assert not Incoming.objects.exists()
 
@@ -115,17 +117,16 @@ def test_both_sides_agree_once_everything_has_settled(serve, alice, bob, sign_in
     server = serve(profile)
     world = World(server, {member: sign_in(member) for member in (alice, share(bob))}, seed)
 
-    for _ in range(NUM_STEPS):
-        world.step()
-    if world.tweets:
-        world.delete(0)
-    world.settle()
-    if profile.refuses_the_blocked:
-        world.end_their_blocks()
+    for _ in range(NUM_ROUNDS):
+        for _ in range(STEPS_PER_ROUND):
+            world.step()
+        world.settle()
+        if profile.refuses_the_blocked:
+            world.end_their_blocks()
 
-    ours, theirs, log = read_ours(server), read_theirs(server), "\n".join(world.log)
-    assert ours.follows == theirs.follows, log
-    assert ours.requests == theirs.requests == set(), log
-    assert ours.blocks == theirs.blocks, log
-    assert world.deleted_uris.isdisjoint(server.copies), log
-    assert not Delivery.objects.exists(), log
+        ours, theirs, log = read_ours(server), read_theirs(server), "\n".join(world.log)
+        assert ours.follows - server.crossed == theirs.follows, log
+        assert ours.requests == theirs.requests == set(), log
+        assert ours.blocks == theirs.blocks, log
+        assert world.deleted_uris.isdisjoint(server.copies), log
+        assert not Delivery.objects.exists(), log
