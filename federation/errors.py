@@ -7,7 +7,7 @@ REFUSALS = (Forbidden, Invalid, Malformed, NotFound, Unauthenticated)
 
 # The reasons for dropping an activity, as the admin explains them.
 REASONS = {
-    "bad_actor": "Its actor is invalid, or has no inbox on its own host.",
+    "bad_actor": "Its actor is invalid, or has no usable inbox.",
     "bad_handle": "WebFinger does not confirm its actor's handle.",
     "bad_signature": "Its signature does not match the key.",
     "bad_url": "It names a URL that this site does not request.",

@@ -233,7 +233,7 @@ def test_a_bad_actor_document_is_dropped_with_its_reason(
         "too_many_redirects": respond(302, headers={"Location": dora.uri}),
         "bad_url": respond(302, headers={"Location": dora.uri.replace("https", "http")}),
         "bad_actor": serve_json(
-            dora.document | {"endpoints": {}, "inbox": fediverse.add_peer().url}
+            dora.document | {"endpoints": {}, "inbox": "http://plain.example/inbox"}
         ),
     }[reason]
 
