@@ -47,10 +47,15 @@ class FederationServicer:
     ) -> pb.SaveRemoteTweetsRes:
         check_size("posts", request.posts)
         response = pb.SaveRemoteTweetsRes()
+        posts = [*map(remote_tweets.POST.from_proto, request.posts)]
+        uris = [post.uri for post in posts if "\0" not in post.uri]
+        known_uris = {known_post.uri for known_post in remote.find_by_uris(uris)}
         with wakeup.deferred():
-            for position, post in enumerate(request.posts):
+            for position, post in enumerate(posts):
                 with suppress(Forbidden, Invalid, Malformed, NotFound):
-                    response.ids[position] = self.SaveRemoteTweet(post, context).id
+                    _check_post(post)
+                    id = save_post(post, is_probably_new=post.uri not in known_uris)
+                    response.ids[position] = str(id)
         return response
 
     def DeleteRemoteTweet(

@@ -60,7 +60,7 @@ class Servers:
         """Yields 20 activities: 10 posts, 4 replies, 4 reposts, an edit and a deletion.
 
         Two replies and the reposts concern six posts of two strangers, who never appear again. The
-        deletion leaves a gap in a thread.
+        deletion leaves a gap in a thread. Then come six forwarded replies of three more strangers.
         """
         strangers = [self.add_person()["id"] for _ in range(2)]
         their_uris = [self._add_note(uri)["id"] for uri in strangers * 3]
@@ -82,6 +82,9 @@ class Servers:
         changes = {"summary": "Fog", "updated": (timezone.now() + timedelta(seconds=1)).isoformat()}
         yield build_activity(actor_uri, "Update", notes[-1] | changes)
         yield build_activity(actor_uri, "Delete", middle["id"])
+        repliers = [self.add_person()["id"] for _ in range(3)]
+        for uri, parent in zip(repliers * 2, notes, strict=False):
+            yield build_activity(uri, "Create", self._add_note(uri, inReplyTo=parent["id"]))
 
     def _add_note(self, actor_uri: str, **properties: str) -> Json:
         note = activities.build_note(actor_uri, _TEXT) | properties

@@ -14,15 +14,22 @@ Row = TypeVar("Row", bound=Model)
 
 
 def find_first(model: type[Row], condition: str, **values: int | str | datetime) -> Row | None:
+    return next(iter(find_all(model, f"{condition} LIMIT 1", **values)), None)
+
+
+def find_all(
+    model: type[Row], condition: str, **values: int | str | datetime | list[int]
+) -> list[Row]:
     """Runs a prepared statement. `condition` is the constant SQL after its `WHERE`."""
     select, columns, json_columns = _describe(model)
-    rows = fetch("federation", f"{select} WHERE {condition} LIMIT 1", **values)
-    if not rows:
-        return None
-    row = model.from_db(alias("federation"), columns, rows[0])
-    for column in json_columns:
-        setattr(row, column, json.loads(getattr(row, column) or "null"))
-    return row
+    rows = [
+        model.from_db(alias("federation"), columns, row)
+        for row in fetch("federation", f"{select} WHERE {condition}", **values)
+    ]
+    for row in rows:
+        for column in json_columns:
+            setattr(row, column, json.loads(getattr(row, column) or "null"))
+    return rows
 
 
 @cache

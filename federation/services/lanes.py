@@ -6,7 +6,7 @@ whether the lane is empty. So no row is left without a lane. Both lock in the or
 
 import hashlib
 import time
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -36,11 +36,17 @@ WHERE federation_lane.due_at > excluded.due_at
 _INSERT_SQL = "INSERT INTO federation_lane (id, job, host, due_at) VALUES (%s, %s, %s, %s)"
 _INSERT_ROW_SQL = "INSERT INTO {table} ({columns}) VALUES ({values}) ON CONFLICT DO NOTHING"
 # On a quiet site, each activity has its lane to itself. The ORM would take several times as long.
-_END_LEASE_SQL = """
-UPDATE federation_lane SET owner = NULL, leased_until = NULL WHERE id = %(id)s AND owner = %(owner)s
-RETURNING id
+_END_LEASES_SQL = """
+UPDATE federation_lane SET owner = NULL, leased_until = NULL WHERE id IN (
+    SELECT id FROM federation_lane WHERE id = ANY(%(ids)s) AND owner = %(owner)s ORDER BY id {lock}
+) RETURNING id
 """
-_DELETE_SQL = "DELETE FROM federation_lane WHERE id = %(id)s"
+_DELETE_EMPTY_SQL = """
+DELETE FROM federation_lane WHERE id = ANY(%(ids)s) AND (
+    SELECT id FROM {table} WHERE lane_id BETWEEN federation_lane.id AND federation_lane.id
+    ORDER BY lane_id, id LIMIT 1
+) IS NULL RETURNING id
+"""
 _IS_FREE = "job = %(job)s AND due_at <= %(now)s AND COALESCE(leased_until, %(now)s) <= %(now)s"
 
 
@@ -145,15 +151,20 @@ class Leases:
             )
         self._forget(lane_ids)
 
-    def release_one(self, lane_id: int, model: type[Waiting]) -> None:
-        """Deletes the lane if it is empty. Otherwise it is due again with its earliest row."""
+    def release_waiting(self, lane_ids: Sequence[int], model: type[Waiting]) -> None:
+        """Deletes the empty lanes. Each other one is due again with its earliest row."""
+        has_row_locks = connections[alias("federation")].vendor == "postgresql"
+        end_leases = _END_LEASES_SQL.format(lock="FOR UPDATE" if has_row_locks else "")
+        delete_empty = _DELETE_EMPTY_SQL.format(table=model._meta.db_table)
         with atomic("federation"):
-            if fetch("federation", _END_LEASE_SQL, id=lane_id, owner=self._owner):
-                if row := find_first(model, "lane_id = %(id)s ORDER BY due_at", id=lane_id):
-                    Lane.objects.filter(id=lane_id).update(due_at=max(row.due_at, timezone.now()))
-                else:
-                    fetch("federation", _DELETE_SQL, id=lane_id)
-        self._forget([lane_id])
+            ids = [
+                id for (id,) in fetch("federation", end_leases, ids=[*lane_ids], owner=self._owner)
+            ]
+            empty_ids = {id for (id,) in fetch("federation", delete_empty, ids=ids)}
+            for id in set(ids) - empty_ids:
+                if row := find_first(model, "lane_id = %(id)s ORDER BY due_at", id=id):
+                    Lane.objects.filter(id=id).update(due_at=max(row.due_at, timezone.now()))
+        self._forget(lane_ids)
 
     def _renew(self) -> None:
         with atomic("federation"):

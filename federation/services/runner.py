@@ -1,7 +1,7 @@
 """Handles the waiting rows of one job: each lane in order, and different lanes concurrently."""
 
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, wait
 from contextlib import suppress
 from dataclasses import dataclass
@@ -15,8 +15,8 @@ from common.observability.metrics import FEDERATION_ACTIVITIES
 from common.outgoing import client as outgoing
 from federation.errors import Dropped, Postponed
 from federation.models import Job, Waiting
-from federation.selectors.rows import find_first
-from federation.services import refusals, saving
+from federation.selectors.rows import find_all
+from federation.services import batching, refusals
 from federation.services.fetching import Fetcher, Task
 from federation.services.lanes import Leases
 
@@ -27,7 +27,12 @@ Row = TypeVar("Row", bound=Waiting)
 _WAIT_SECONDS = 0.1  # how long it waits for a response before it looks for new work
 _OUTAGE_PAUSE = timedelta(seconds=5)
 # `common.database.index_order` explains why the condition is a range.
-_NEXT_IN_LANE = "lane_id BETWEEN %(id)s AND %(id)s AND due_at <= %(now)s ORDER BY lane_id, id"
+_NEXT_IN_LANES = """id IN (
+    WITH lane (id) AS (SELECT unnest(%(ids)s)) SELECT (
+        SELECT id FROM {table} WHERE lane_id BETWEEN lane.id AND lane.id AND due_at <= %(now)s
+        ORDER BY lane_id, id LIMIT 1
+    ) FROM lane
+)"""
 
 
 class PostponedUntil(Postponed):
@@ -67,24 +72,40 @@ class Runner(Generic[Row]):
         }
         if not self._tasks:
             return False
-        for id, (task, future) in list(self._tasks.items()):
-            if future is None or future.done():
-                del self._tasks[id]  # after an outage, the next step begins this row anew
+        ids = [id for id, (_, future) in self._tasks.items() if _is_ready(future)]
+        while ids:
+            batching.flush(self._tasks[id][1] for id in ids)
+            for id in ids:
+                task, _ = self._tasks.pop(id)  # after an outage, the next step begins this row anew
                 with suppress(StopIteration):
                     self._tasks[id] = (task, next(task))
+            ids = [
+                id
+                for id in ids
+                if id in self._tasks and isinstance(self._tasks[id][1], batching.Call)
+            ]
         futures = [future for _, future in self._tasks.values() if future]
-        saving.flush(futures)
-        if len(futures) == len(self._tasks):
+        if futures and len(futures) == len(self._tasks):
             wait(futures, _WAIT_SECONDS, FIRST_COMPLETED)
         return True
 
     def _work_on(self, lane_id: int) -> Task[None]:
         while self._leases.has_turn(lane_id) and (
-            row := find_first(self._work.model, _NEXT_IN_LANE, id=lane_id, now=timezone.now())
+            row := (yield from batching.call(self._find_next, lane_id))
         ):
             yield from self._handle(row)
             yield None
-        self._leases.release_one(lane_id, self._work.model)
+        yield from batching.call(self._release, lane_id)
+
+    def _find_next(self, lane_ids: Sequence[int]) -> list[Row | None]:
+        condition = _NEXT_IN_LANES.format(table=self._work.model._meta.db_table)
+        rows = find_all(self._work.model, condition, ids=[*lane_ids], now=timezone.now())
+        by_lane = {row.lane_id: row for row in rows}
+        return [by_lane.get(id) for id in lane_ids]
+
+    def _release(self, lane_ids: Sequence[int]) -> Sequence[int]:
+        self._leases.release_waiting(lane_ids, self._work.model)
+        return lane_ids
 
     def _handle(self, row: Row) -> Task[None]:
         try:
@@ -117,3 +138,7 @@ class Runner(Generic[Row]):
             FEDERATION_ACTIVITIES.labels(result).inc()
         elif self._work.is_counted:
             refusals.count(lane.host, result)
+
+
+def _is_ready(future: Future[Any] | None) -> bool:
+    return future is None or isinstance(future, batching.Call) or future.done()

@@ -3,19 +3,17 @@
 The relay and the workers then also get their events in batches, which costs them much less.
 """
 
-from collections.abc import Iterable, Sequence
-from concurrent.futures import Future
+from collections.abc import Sequence
 from contextlib import suppress
 
-from common.batches import batched
 from common.database.single_rows import execute_prepared
 from common.errors import ServiceError
 from federation.errors import REFUSALS, Dropped
+from federation.services import batching
 from federation.services.fetching import Task
 from grpc_services.clients import remote_tweets
 from grpc_services.clients.remote_tweets import RemotePost
 
-BATCH_SIZE = 50
 DELETED_VERSION = 2**63 - 1  # of the `Withdrawal` of a deleted post
 # Each arriving post runs this query. The ORM would take several times as long.
 _WITHDRAWALS_SQL = """
@@ -26,17 +24,9 @@ SELECT actor_id, uri, (
 """
 
 
-class PendingPost(Future[int]):
-    def __init__(self, post: RemotePost) -> None:
-        super().__init__()
-        self.post = post
-
-
 def save(post: RemotePost) -> Task[int]:
     """Returns the post's id. A post that its batch has not stored is sent alone, for its error."""
-    pending_post = PendingPost(post)
-    yield pending_post
-    if id := pending_post.result():
+    if id := (yield from batching.call(_save_batch, post)):
         return id
     if not _drop_withdrawn([post]):
         raise Dropped("undone")
@@ -48,22 +38,16 @@ def save(post: RemotePost) -> Task[int]:
     return id
 
 
-def flush(futures: Iterable[object]) -> None:
-    """Completes the pending posts among the futures, each with its id or with 0."""
-    pending_posts = [each for each in futures if isinstance(each, PendingPost) and not each.done()]
-    for batch in batched(pending_posts, BATCH_SIZE):
-        ids = _save_batch([pending_post.post for pending_post in batch]) if len(batch) > 1 else {}
-        for pending_post in batch:
-            pending_post.set_result(ids.get(pending_post.post, 0))
-
-
-def _save_batch(posts: Sequence[RemotePost]) -> dict[RemotePost, int]:
-    with suppress(ServiceError, RuntimeError):
-        posts = _drop_withdrawn(posts)
-        ids = remote_tweets.save_tweets(posts)
-        _drop_withdrawn(posts)
-        return dict(zip(posts, ids, strict=True))
-    return {}
+def _save_batch(posts: Sequence[RemotePost]) -> list[int]:
+    """Returns each post's id, or 0."""
+    ids: dict[RemotePost, int] = {}
+    if len(posts) > 1:
+        with suppress(ServiceError, RuntimeError):
+            wanted_posts = _drop_withdrawn(posts)
+            saved_ids = remote_tweets.save_tweets(wanted_posts)
+            _drop_withdrawn(wanted_posts)
+            ids = dict(zip(wanted_posts, saved_ids, strict=True))
+    return [ids.get(post, 0) for post in posts]
 
 
 def _drop_withdrawn(posts: Sequence[RemotePost]) -> list[RemotePost]:

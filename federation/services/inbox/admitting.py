@@ -8,13 +8,13 @@ from django.db import IntegrityError
 from django.utils import timezone
 
 from common.database.queries import fetch
+from common.database.transactions import alias
 from federation.errors import Dropped, Refused
 from federation.models import Actor, Holder, Incoming, Job, KeyFetch, Unverified
 from federation.protocol import uris
 from federation.protocol.incoming import read_activity
 from federation.protocol.signatures import Signature
 from federation.selectors import policies
-from federation.selectors.rows import find_first
 from federation.services import lanes, refusals
 from federation.services.delivery import hosts
 from federation.services.inbox import catching_up, pool
@@ -28,12 +28,15 @@ LANES_PER_HOST = 8
 # Each request of a flood runs these queries. The ORM would take several times as long.
 # An actor's id names its only key, too. PeerTube signs like that.
 _KEY_SQL = """
-SELECT actor_id, pem FROM federation_actorkey WHERE uri = %(uri)s
-UNION ALL
-SELECT actor_id, min(pem) FROM federation_actorkey
-WHERE actor_id = (SELECT id FROM federation_actor WHERE uri = %(uri)s)
-GROUP BY actor_id HAVING count(*) = 1
+SELECT pem, id, uri, host, inbox, inbox_host, handle FROM federation_actor JOIN (
+    SELECT actor_id, pem FROM federation_actorkey WHERE uri = %(uri)s
+    UNION ALL
+    SELECT actor_id, min(pem) FROM federation_actorkey
+    WHERE actor_id = (SELECT id FROM federation_actor WHERE uri = %(uri)s)
+    GROUP BY actor_id HAVING count(*) = 1
+) AS listed ON id = actor_id
 """
+_SIGNER_COLUMNS = ("id", "uri", "host", "inbox", "inbox_host", "handle")
 # An index answers each part. The second has only the few rows that take more than one place.
 _BACKLOG_SQL = """
 SELECT (SELECT count(*) FROM federation_incoming WHERE lane_id = ANY(%(lane_ids)s)) + (
@@ -147,9 +150,9 @@ def _find_signer_or_fetch(signature: Signature) -> tuple[Actor | None, KeyFetch 
 
 def find_signer(signature: Signature) -> Actor | None:
     """Returns the key's owner, or None if the key is unknown or did not make the signature."""
-    for actor_id, pem in fetch("federation", _KEY_SQL, uri=signature.key_uri):
+    for pem, *values in fetch("federation", _KEY_SQL, uri=signature.key_uri):
         if signature.is_by(pem):
-            return find_first(Actor, "id = %(id)s", id=actor_id)
+            return Actor.from_db(alias("federation"), _SIGNER_COLUMNS, values)
     return None
 
 

@@ -1,5 +1,8 @@
 """Applies verified activities. Each step is idempotent, because a crash repeats the activity."""
 
+from collections.abc import Sequence
+from typing import NamedTuple
+
 from common.database.queries import fetch
 from common.ids import created_at
 from common.observability.metrics import FEDERATION_ACTIVITIES
@@ -13,8 +16,8 @@ from federation.protocol.incoming import (
     Activity,
 )
 from federation.selectors import policies
-from federation.selectors.rows import find_first
-from federation.services import reports
+from federation.selectors.rows import find_all, find_first
+from federation.services import batching, reports
 from federation.services.delivery import following
 from federation.services.fetching import Fetcher, Task
 from federation.services.inbox import groups, receiving_posts, undoable
@@ -22,19 +25,32 @@ from federation.services.remote import actors, profile_urls, refresh_queue
 from federation.services.runner import Work
 
 _IS_EARLIER = "signer_id = %(signer_id)s AND awaited_uri = '' AND id < %(id)s ORDER BY id"
-_DELETE_SQL = "DELETE FROM federation_incoming WHERE id = %(id)s"
+_BEHIND_OTHERS_SQL = """
+SELECT id FROM federation_incoming later WHERE id = ANY(%(ids)s) AND awaited_uri = '' AND (
+    SELECT min(id) FROM federation_incoming WHERE signer_id = later.signer_id AND awaited_uri = ''
+) < id
+"""
+_DELETE_SQL = "DELETE FROM federation_incoming WHERE id = ANY(%(ids)s)"
+
+
+class _Signer(NamedTuple):
+    actor: Actor
+    may_talk: bool
+    has_earlier_row: bool
 
 
 def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
-    actor = find_first(Actor, "id = %(id)s", id=row.signer_id)
-    if actor is None:
+    signer = yield from batching.call(_find_signers, row)
+    if signer is None:
         raise Dropped("unknown_actor")
-    row.signer, activity = actor, Activity(**row.activity)
-    earlier_row = find_first(Incoming, _IS_EARLIER, signer_id=actor.id, id=row.id)
-    if earlier_row and not row.awaited_uri:
+    row.signer = actor = signer.actor
+    activity = Activity(**row.activity)
+    if signer.has_earlier_row and (
+        earlier_row := find_first(Incoming, _IS_EARLIER, signer_id=actor.id, id=row.id)
+    ):
         actor.incoming.filter(awaited_uri="", id__gte=row.id).update(due_at=earlier_row.due_at)
         return
-    if not policies.may_talk_to(*actor.hosts):
+    if not signer.may_talk:
         raise Dropped("barred_host")
 
     if activity.type in (SAVE_POST, DELETE_POST):
@@ -45,8 +61,30 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
     else:
         refresh_queue.follow_hint(activity)
         raise Dropped("wrong_signer")
-    fetch("federation", _DELETE_SQL, id=row.id)
-    FEDERATION_ACTIVITIES.labels("applied").inc()
+    yield from batching.call(_finish, row.id)
+
+
+def _find_signers(rows: Sequence[Incoming]) -> list[_Signer | None]:
+    actors = find_all(Actor, "id = ANY(%(ids)s)", ids=[row.signer_id for row in rows])
+    by_id = {actor.id: actor for actor in actors}
+    host_policies = policies.get_policies({host for actor in actors for host in actor.hosts})
+    later_ids = {
+        id for (id,) in fetch("federation", _BEHIND_OTHERS_SQL, ids=[row.id for row in rows])
+    }
+    return [
+        _Signer(
+            actor, all(host_policies[host].may_talk for host in actor.hosts), row.id in later_ids
+        )
+        if (actor := by_id.get(row.signer_id))
+        else None
+        for row in rows
+    ]
+
+
+def _finish(ids: Sequence[int]) -> Sequence[int]:
+    fetch("federation", _DELETE_SQL, ids=[*ids])
+    FEDERATION_ACTIVITIES.labels("applied").inc(len(ids))
+    return ids
 
 
 def _apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:

@@ -3,18 +3,19 @@
 Their order does not matter, so one that waits for another post lets later activities pass.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import timedelta
 
 from django.utils import timezone
 
+from common.database.queries import fetch
 from federation.errors import Dropped, Postponed
-from federation.models import Actor, Incoming, SentFollow
+from federation.models import Actor, Incoming
 from federation.protocol import uris
 from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.posts import Post, read_post
-from federation.selectors.rows import find_first
+from federation.services import batching
 from federation.services.fetching import Fetcher, Task
 from federation.services.remote import actors, posts
 from grpc_services.clients import remote_tweets
@@ -22,6 +23,10 @@ from grpc_services.clients import remote_tweets
 # A reply waits once, and this long, for a parent that may still come.
 PARENT_WAIT = timedelta(minutes=1)
 _MAX_FETCH_RETRIES = 5  # the last one comes after a quarter of an hour
+_FOLLOWED_SQL = """
+WITH actor (id) AS (SELECT unnest(%(ids)s)) SELECT id FROM actor
+WHERE (SELECT 1 FROM federation_sentfollow WHERE actor_id = actor.id LIMIT 1) IS NOT NULL
+"""
 
 
 def apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[bool]:
@@ -53,7 +58,7 @@ def stepping_aside(row: Incoming, post_uri: str) -> Iterator[None]:
 def _save_signed(row: Incoming, post: Post, fetcher: Fetcher) -> Task[bool]:
     author, may_wait = row.signer, not row.awaited_uri
     try:
-        is_wanted = _require_wanted(post, author)
+        is_wanted = yield from _require_wanted(post, author)
         yield from actors.prepare(author, fetcher)
         yield from posts.store(post, author, fetcher, is_wanted=is_wanted, may_wait=may_wait)
     except posts.ParentMissing:
@@ -85,30 +90,32 @@ def _free_uri(uri: str, author: Actor, fetcher: Fetcher) -> Task[bool]:
 def _save_from_origin(activity: Activity, fetcher: Fetcher) -> Task[None]:
     known_author = Actor.objects.filter(uri=activity.actor_uri).first()
     if activity.post:
-        _require_wanted(Post(**activity.post), known_author)
+        yield from _require_wanted(Post(**activity.post), known_author)
     post = read_post((yield from fetcher.get_document(activity.post_uri)))
     if post.author_uri != activity.actor_uri:
         raise Dropped("wrong_origin")
-    is_wanted = _require_wanted(post, known_author)
+    is_wanted = yield from _require_wanted(post, known_author)
     author = yield from actors.resolve(post.author_uri, fetcher)
     yield from posts.store(post, author, fetcher, is_wanted=is_wanted)
 
 
-def _require_wanted(post: Post, author: Actor | None) -> bool:
+def _require_wanted(post: Post, author: Actor | None) -> Task[bool]:
     """Drops a post before it causes requests and accounts.
 
     Returns whether it is wanted because of a follow. Otherwise it must reach a member, or be known.
     """
-    if (author and _is_followed(author.id)) or _replies_to_followed(post):
+    is_followed = author is not None and (yield from batching.call(_are_followed, author.id))
+    if is_followed or _replies_to_followed(post):
         return True
     if not posts.concerns_member(post) and not remote_tweets.find_post(post.uri):
         raise Dropped("unwanted")
     return False
 
 
-def _is_followed(actor_id: int) -> bool:
+def _are_followed(actor_ids: Sequence[int]) -> list[bool]:
     """Counts a request to follow, too, because the first post may overtake the `Accept`."""
-    return find_first(SentFollow, "actor_id = %(id)s", id=actor_id) is not None
+    followed_ids = {id for (id,) in fetch("federation", _FOLLOWED_SQL, ids=[*actor_ids])}
+    return [id in followed_ids for id in actor_ids]
 
 
 def _replies_to_followed(post: Post) -> bool:
@@ -116,7 +123,7 @@ def _replies_to_followed(post: Post) -> bool:
     if post.is_restricted or not uris.is_foreign(uris.host_of(post.parent_uri)):
         return False
     parent = posts.find_unrestricted(post.parent_uri)
-    return parent is not None and _is_followed(parent.user_id)
+    return parent is not None and all(_are_followed([parent.user_id]))
 
 
 def _check_deletion(activity: Activity, fetcher: Fetcher) -> Task[None]:

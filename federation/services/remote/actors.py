@@ -1,5 +1,6 @@
 """Stores remote actors, and keeps their accounts in step with their documents."""
 
+from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any, NamedTuple
 
@@ -12,6 +13,7 @@ from federation.models import Actor, ActorKey, BarredActor, Refresh, SentBlock
 from federation.protocol import uris
 from federation.protocol.remote_actors import ActorDocument, read_actor
 from federation.selectors import policies
+from federation.services import batching
 from federation.services.delivery import holders
 from federation.services.fetching import Fetcher, Task
 from federation.services.remote import locked_reposts, refresh_queue, restricting
@@ -87,7 +89,12 @@ def prepare(actor: Actor, fetcher: Fetcher) -> Task[None]:
         _check_quota(actor)
         Actor.objects.filter(id=actor.id).update(admitted_at=timezone.now())
         _save_account(actor, claim)
-    restricting.apply_rules([actor])
+    yield from batching.call(_apply_rules, actor)
+
+
+def _apply_rules(actors: Sequence[Actor]) -> Sequence[Actor]:
+    restricting.apply_rules(actors)
+    return actors
 
 
 def refresh(actor: Actor, fetcher: Fetcher, *, expects_deletion: bool = False) -> Task[None]:

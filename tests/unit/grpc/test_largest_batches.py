@@ -8,7 +8,7 @@ from django.utils import timezone
 from common.http.pagination import MAX_LIMIT
 from common.ids import MAX_ID, new_id
 from common.limits.media import MAX_ALT_LENGTH, MAX_PER_TWEET
-from federation.services import saving
+from federation.services import batching
 from grpc_services.clients import media, own_data, remote_tweets, tweets, versions
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.media import Attachment
@@ -114,4 +114,4 @@ def test_a_batch_of_arriving_messages_can_be_sent():
     )
 
     # The tweets service gets them all, and refuses each, because their author does not exist.
-    assert remote_tweets.save_tweets([post] * saving.BATCH_SIZE) == [0] * saving.BATCH_SIZE
+    assert remote_tweets.save_tweets([post] * batching.BATCH_SIZE) == [0] * batching.BATCH_SIZE

@@ -81,9 +81,9 @@ class _Source(NamedTuple):
         )
 
 
-def save_post(post: RemotePost) -> int:
+def save_post(post: RemotePost, *, is_probably_new: bool = False) -> int:
     """Returns the id of the post, which may have been deleted since an earlier copy arrived."""
-    for known_post in remote.find_by_uris([post.uri]):
+    for known_post in () if is_probably_new else remote.find_by_uris([post.uri]):
         return _edit(known_post, post)
     try:
         return _create(post)

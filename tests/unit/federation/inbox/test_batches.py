@@ -4,7 +4,7 @@ import pytest
 
 from accounts import services as accounts
 from federation.models import Actor, Incoming
-from federation.services import saving
+from federation.services import batching, saving
 from federation.services.remote import posts
 from grpc_services.clients.remote_tweets import RemotePost
 from tests.support.features.federating import account_of, tweet_of
@@ -19,7 +19,7 @@ def _both_are_followed(fediverse, alice, emil, follow):
 def build_pending_post(person):
     uri = f"{person.uri}/1"
     post = RemotePost(account_of(person).id, uri, uri, "hello", "public", 0, is_wanted=True)
-    return saving.PendingPost(post)
+    return next(saving.save(post))
 
 
 def deliver_together(fediverse, notes):
@@ -31,7 +31,7 @@ def deliver_together(fediverse, notes):
 def test_each_post_of_a_batch_gets_its_own_id(dora, emil):
     batch = [build_pending_post(dora), build_pending_post(emil)]
 
-    saving.flush(batch)
+    batching.flush(batch)
 
     ids = dict(Tweet.objects.values_list("uri", "id"))
     assert [pending.result() for pending in batch] == [ids[f"{dora.uri}/1"], ids[f"{emil.uri}/1"]]
@@ -39,18 +39,18 @@ def test_each_post_of_a_batch_gets_its_own_id(dora, emil):
 
 def test_a_post_that_is_deleted_while_it_is_pending_is_not_stored(dora, emil):
     batch = [build_pending_post(dora), build_pending_post(emil)]
-    posts.delete(batch[0].post.uri, Actor.objects.get(uri=dora.uri))
+    posts.delete(batch[0].argument.uri, Actor.objects.get(uri=dora.uri))
 
-    saving.flush(batch)
+    batching.flush(batch)
 
     assert [pending.result() for pending in batch] == [0, Tweet.objects.get().id]
 
 
 def test_a_copy_that_a_deletion_has_missed_is_deleted(dora, emil):
-    saving.flush([build_pending_post(dora), build_pending_post(emil)])
+    batching.flush([build_pending_post(dora), build_pending_post(emil)])
     posts.withdraw(f"{dora.uri}/1", Actor.objects.get(uri=dora.uri), saving.DELETED_VERSION)
 
-    saving.flush([build_pending_post(dora), build_pending_post(emil)])  # as after a crash
+    batching.flush([build_pending_post(dora), build_pending_post(emil)])  # as after a crash
 
     assert Tweet.objects.get().user_id == account_of(emil).id
 
