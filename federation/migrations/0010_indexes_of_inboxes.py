@@ -6,10 +6,18 @@ from common.indexes import AddIndexOnline
 class Migration(migrations.Migration):
     atomic = False
 
-    dependencies = [("federation", "0009_waiting_deliveries")]
+    dependencies = [("federation", "0009_real_servers")]
 
     operations = [
         AddIndexOnline(
             "actor", models.Index(fields=["inbox", "inbox_host"], name="federation_actor_inbox")
+        ),
+        AddIndexOnline(
+            "incoming",
+            models.Index(
+                condition=models.Q(num_places__gt=1),
+                fields=["lane_id", "num_places"],
+                name="federation_incoming_large",
+            ),
         ),
     ]

@@ -76,4 +76,54 @@ class Migration(migrations.Migration):
             name='num_failing_inboxes',
             field=models.IntegerField(db_default=0, default=0),
         ),
+        migrations.AddField(
+            model_name='incoming',
+            name='signed_at',
+            field=models.DateTimeField(null=True),
+        ),
+        migrations.AddField(
+            model_name='unverified',
+            name='signed_at',
+            field=models.DateTimeField(null=True),
+        ),
+        migrations.AddField(
+            model_name='keyfetch',
+            name='num_failures',
+            field=models.IntegerField(db_default=0, default=0),
+        ),
+        migrations.AddField(
+            model_name='unverified',
+            name='fetched',
+            field=models.JSONField(null=True),
+        ),
+        migrations.AddField(
+            model_name="receivedactivity",
+            name="is_restricted",
+            field=models.BooleanField(db_default=False, default=False),
+        ),
+        migrations.AddField(
+            model_name='receivedactivity',
+            name='num_requests',
+            field=models.SmallIntegerField(db_default=1, default=1),
+        ),
+        migrations.AddField(
+            model_name='receivedactivity',
+            name='signed_at',
+            field=models.DateTimeField(null=True),
+        ),
+        migrations.AddField(
+            model_name='receivedactivity',
+            name='undo_signed_at',
+            field=models.DateTimeField(null=True),
+        ),
+        migrations.AddField(
+            model_name='incoming',
+            name='num_places',
+            field=models.SmallIntegerField(db_default=1, default=1),
+        ),
+        migrations.AddField(
+            model_name='unverified',
+            name='num_places',
+            field=models.SmallIntegerField(db_default=1, default=1),
+        ),
     ]
