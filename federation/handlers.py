@@ -25,7 +25,9 @@ def publish_tweets(batch: Sequence[events.TweetCreated]) -> None:
     publishing.publish_entries(
         {
             event.id: NewEntry(
-                event.user_id, [*filter(None, (*event.mentioned_ids, event.parent_user_id))]
+                event.user_id,
+                [*filter(None, (*event.mentioned_ids, event.parent_user_id))],
+                event.parent_id or 0,
             )
             for event in batch
             if not event.is_remote

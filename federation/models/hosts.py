@@ -55,7 +55,7 @@ class FailedAttempt(models.Model):
     class Outcome(models.TextChoices):
         RETRIED = "retried", "Will be tried again"
         MOVED = "moved", "Sent to another person's inbox"
-        KEPT = "kept", "Kept, and tried once a day"
+        SET_ASIDE = "kept", "Kept, and tried once a day"
         REFUSED = "refused", "Dropped"
 
     host = models.TextField(db_index=True)

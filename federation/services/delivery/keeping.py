@@ -35,7 +35,7 @@ def save(delivery: Delivery, status: int) -> FailedAttempt.Outcome:
     if delivery.is_for_host and _move(delivery):
         return FailedAttempt.Outcome.MOVED
     _keep(delivery)
-    return FailedAttempt.Outcome.KEPT
+    return FailedAttempt.Outcome.SET_ASIDE
 
 
 def _move(delivery: Delivery) -> bool:

@@ -36,11 +36,13 @@ WITH author (id) AS ({rows}) SELECT id FROM author
 WHERE (SELECT 1 FROM federation_follower WHERE user_id = author.id LIMIT 1) IS NOT NULL
 """
 _REMOTE_SQL = "SELECT id FROM federation_actor WHERE id = ANY(%(ids)s)"
+_ADDRESSED_SQL = "SELECT entry_id FROM federation_addressee WHERE entry_id = ANY(%(ids)s)"
 
 
 class NewEntry(NamedTuple):
     sender_id: int  # its author or reposter
     concerned_ids: Collection[int]  # its recipients, or the author of the reposted tweet
+    parent_id: int = 0
 
 
 def publish_entries(new_entries: Mapping[int, NewEntry]) -> None:
@@ -50,15 +52,22 @@ def publish_entries(new_entries: Mapping[int, NewEntry]) -> None:
     sender_ids = {(entry.sender_id,) for entry in new_entries.values()}
     followed_ids = {id for (id,) in execute_prepared("federation", _FOLLOWED_SQL, sender_ids)}
     remote_ids = _find_remote(id for entry in new_entries.values() for id in entry.concerned_ids)
-    ids = [
+    ids = {
         id
         for id, entry in new_entries.items()
         if entry.sender_id in followed_ids or not remote_ids.isdisjoint(entry.concerned_ids)
+    }
+    # The reply to a member's comment in a community's thread names nobody remote.
+    parent_ids = _find_addressed(entry.parent_id for entry in new_entries.values())
+    candidate_ids = [
+        id for id, entry in new_entries.items() if id in ids or entry.parent_id in parent_ids
     ]
-    if not ids:
+    if not candidate_ids:
         return
     shared_entries = [
-        entry for entry in entries.get_entries(ids).values() if entry.actors or not entry.is_direct
+        entry
+        for id, entry in entries.get_entries(candidate_ids).items()
+        if entry.actors or (id in ids and not entry.is_direct)
     ]
     queueing.mark_shared(shared_entries)
     for entry in shared_entries:
@@ -78,6 +87,11 @@ def _broadcast_of(entry: SharedEntry) -> Broadcast:
 def _find_remote(user_ids: Iterable[int]) -> set[int]:
     ids = list(set(user_ids))
     return {id for (id,) in fetch("federation", _REMOTE_SQL, ids=ids)} if ids else set()
+
+
+def _find_addressed(tweet_ids: Iterable[int]) -> set[int]:
+    ids = list(set(tweet_ids) - {0})
+    return {id for (id,) in fetch("federation", _ADDRESSED_SQL, ids=ids)} if ids else set()
 
 
 def _add_addressees(entry: SharedEntry) -> None:

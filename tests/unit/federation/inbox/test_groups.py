@@ -162,6 +162,17 @@ def test_a_reply_its_edit_and_its_deletion_reach_the_group(
     assert emil.peer.take_types() == ["Create", "Update", "Delete"]
 
 
+def test_a_reply_to_a_members_comment_reaches_the_group(fediverse, group, topic, reply, as_alice):
+    id = reply(topic)
+    group.peer.take()
+
+    as_alice.post(f"/tweet/{id}/reply", {"content": "and also"})
+    fediverse.run()
+
+    [create] = group.peer.take()
+    assert group.uri in create["cc"]
+
+
 def test_a_reply_that_the_group_passes_back_is_no_repost(fediverse, group, topic, reply):
     id = reply(topic)
 
