@@ -83,6 +83,7 @@ _SQL_BY_NAME = {
     "plain": "uid(5)",
     "dora": "rid(1)",
     "actor": "uri_of(1)",
+    "host": "host_of(1)",
     "post": "pid(5000)",
     "listener": "uid(9)",
     **{name: f"id FROM accounts_user WHERE username = '{name}'" for name in _NAMED_USERS},

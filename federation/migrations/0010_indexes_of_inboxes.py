@@ -20,4 +20,12 @@ class Migration(migrations.Migration):
                 name="federation_incoming_large",
             ),
         ),
+        AddIndexOnline(
+            "unverified",
+            models.Index(
+                condition=models.Q(num_places__gt=1),
+                fields=["num_places"],
+                name="federation_unverified_large",
+            ),
+        ),
     ]

@@ -71,6 +71,16 @@ class Unverified(Waiting):
     # its size; see `federation.services.inbox.pool.PLACE_BYTES`
     num_places = models.SmallIntegerField(default=1, db_default=1)
 
+    class Meta(Waiting.Meta):
+        indexes = (  # type: ignore[assignment]
+            *Waiting.Meta.indexes,
+            models.Index(
+                fields=("num_places",),
+                condition=Q(num_places__gt=1),
+                name="federation_unverified_large",
+            ),
+        )
+
 
 class KeyFetch(models.Model):
     """Keeps strangers from making the site request a key again and again."""

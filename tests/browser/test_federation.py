@@ -83,6 +83,8 @@ def test_a_member_is_followed_and_a_moderator_suspends_the_domain(
     expect(page.get_by_text("Rows boats.")).to_be_visible()
     follow_alice(emil, address)
     look("followers", "/@alice/followers")
+    emil.peer.routes["/inbox"] = respond(422)
+    follow_alice(emil, address)  # the host's page will show that it has refused this `Accept`
     look("notifications", "/notifications")
     look("profile", f"/@{emil.handle}")
     look("block", f"/@{emil.handle}/block")
@@ -92,6 +94,9 @@ def test_a_member_is_followed_and_a_moderator_suspends_the_domain(
     page.get_by_label("Password").fill(PASSWORD)
     press("Log in")
     look("hosts")
+    page.get_by_role("link", name=emil.peer.host).click()
+    expect(page.get_by_role("cell", name="status 422")).to_be_visible()
+    look("host")
     look("rule", "/admin/federation/domainrule/add/")
     look("import", "/admin/federation/domainrule/import/")
     file = {

@@ -36,20 +36,22 @@ _HOST_SIZE_SQL = f"{_SIZE_SQL} WHERE lane_id = %(lane_id)s"
 # PostgreSQL runs both statements as one transaction, in one round trip instead of six. The second
 # takes its snapshot after the first has got the locks.
 #
-# Measuring a large pool costs more than the rest of the request. Each transaction adds one row at
-# most, so an earlier size plus the largest row for each transaction since then is an upper bound.
-# The pool is measured only if that bound comes close to the limit.
+# Counting a large pool costs more than the rest of the request. Each transaction adds one row at
+# most, so an earlier count plus the number of transactions since then is an upper bound. The rows
+# are counted only if that bound comes close to the limit. An index has the few large rows.
 _ADD_TO_POOL_SQL = f"""
 SELECT pg_advisory_xact_lock(hashtextextended('pool', number)) FROM unnest(%(locks)s) number;
-WITH pool (room) AS (
+WITH limits (max_rows) AS MATERIALIZED (
+    SELECT %(limit)s - COALESCE(sum(num_places - 1), 0) FROM federation_unverified
+    WHERE num_places > 1
+), pool (room, max_rows) AS (
     SELECT CASE
         WHEN ({_HOST_SIZE_SQL}) >= %(host_limit)s THEN NULL
-        WHEN max_size BETWEEN 0 AND %(limit)s - {_NUM_POOL_LOCKS} THEN %(limit)s - max_size
-        ELSE %(limit)s - ({_SIZE_SQL})
-    END
-    FROM (
-        SELECT %(size_offset)s + {MAX_PLACES_PER_ROW} * txid_snapshot_xmax(txid_current_snapshot())
-    ) AS bound (max_size)
+        WHEN bound BETWEEN 0 AND max_rows - {_NUM_POOL_LOCKS} THEN max_rows - bound
+        ELSE max_rows - (SELECT count(*) FROM federation_unverified)
+    END, max_rows
+    FROM limits,
+        (SELECT %(size_offset)s + txid_snapshot_xmax(txid_current_snapshot())) AS estimate (bound)
 ), lane AS (
     INSERT INTO federation_lane (id, job, host, due_at)
     SELECT %(lane_id)s, '{Job.VERIFY}', %(host)s, %(due_at)s FROM pool WHERE room > %(reserve)s
@@ -64,11 +66,10 @@ WITH pool (room) AS (
         %(num_places)s
     FROM pool WHERE room > %(reserve)s ON CONFLICT DO NOTHING
 )
-SELECT room, txid_snapshot_xmin(txid_current_snapshot()) FROM pool
+SELECT room, max_rows, txid_snapshot_xmin(txid_current_snapshot()) FROM pool
 """  # noqa: S608 only constants
 
-# The pool's last known size, minus `MAX_PLACES_PER_ROW` times the id of the oldest transaction that
-# was open at that time.
+# The last known number of rows, minus the id of the oldest transaction that was open at that time.
 _size_offset: int | None = None
 _full_until = 0.0  # by the monotonic clock
 
@@ -123,13 +124,13 @@ def _try_to_add(row: Unverified, lane: Lane, lock_numbers: Sequence[int]) -> boo
     }
     with connections[alias("federation")].cursor() as cursor:
         cursor.execute(_ADD_TO_POOL_SQL, values)
-        room, transaction_id = cursor.fetchone()
+        room, max_rows, transaction_id = cursor.fetchone()
     if room is None:  # only this host's places are taken
         raise _backlog_error()
     if room <= 0:
         _full_until = time.monotonic() + FULL_SECONDS
         raise _backlog_error()
-    _size_offset = MAX_POOL_SIZE - room - MAX_PLACES_PER_ROW * transaction_id
+    _size_offset = max_rows - room - transaction_id
     return bool(room > reserve)
 
 
