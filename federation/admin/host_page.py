@@ -12,7 +12,7 @@ from django.utils.safestring import SafeString
 
 from common.admin import format_admin_time
 from federation import errors
-from federation.models import FailedAttempt, FailingInbox, Host, Refusal, Wait
+from federation.models import Actor, FailedAttempt, FailingInbox, Host, Refusal, Wait
 from federation.selectors import policies
 from federation.services.delivery import losses, waiting
 
@@ -42,7 +42,7 @@ def format_state(host: Host) -> str:
     return f"Dead; failing since {since}" if host.is_dead else f"Failing since {since}"
 
 
-def show(request: HttpRequest, name: str) -> HttpResponse:
+def render_page(request: HttpRequest, name: str) -> HttpResponse:
     """Serves a host that has only sent something, too. That one has no `Host`."""
     host = Host.objects.filter(name=name).first()
     refusals = list(Refusal.objects.filter(host=name).order_by("-last_at"))
@@ -55,11 +55,14 @@ def show(request: HttpRequest, name: str) -> HttpResponse:
         _list_waits(name),
         _list_inboxes(name),
     ]
+    outsiders = Actor.objects.filter(host=name, inbox_host__gt="")
+    inbox_hosts = outsiders.values_list("inbox_host", flat=True).order_by("inbox_host").distinct()
     context = {
         **admin.site.each_context(request),
         "title": name,
         "state": format_state(host) if host else "Nothing was sent to it yet",
         "may_talk": policies.may_talk_to(name),
+        "inbox_hosts": [*map(render_link, inbox_hosts[:_MAX_INBOXES])],
         "tables": tables,
     }
     return render(request, "federation/host.html", context)

@@ -108,7 +108,7 @@ class HostAdmin(_ModeratorsAdmin):
         return changelist
 
     def get_urls(self) -> list[URLPattern]:
-        page = self.admin_site.admin_view(_for_moderators(host_page.show))
+        page = self.admin_site.admin_view(_for_moderators(host_page.render_page))
         return [path("named/<str:name>/", page, name="federation_host"), *super().get_urls()]
 
     @admin.display

@@ -3,17 +3,26 @@
 from collections import defaultdict
 from collections.abc import Collection
 
-from django.db.models import Exists, F, OuterRef
+from django.db.models import Exists, OuterRef
 
-from federation.models import Actor, Delivery, ReceivedActivity, SentBlock
+from federation.models import Actor, Delivery, FailingInbox, Holder, ReceivedActivity, SentBlock
 from federation.protocol import uris
 from federation.selectors import policies
 
 
 def is_personal(inbox: str) -> bool:
     """Returns False for an inbox that is shared by a host's people."""
-    own_inboxes = list(Actor.objects.filter(inbox=inbox).values_list("own_inbox", flat=True)[:2])
+    actors = Actor.objects.filter(inbox=inbox).values_list("own_inbox", flat=True)
+    own_inboxes = list(actors.filter(inbox_host="")[:2]) or list(actors[:2])
     return own_inboxes in ([], [inbox], [""])
+
+
+def has_working_inbox(host: str) -> bool:
+    """Returns whether the site knows a person on the host whose inbox is not failing."""
+    failing_urls = FailingInbox.objects.filter(host=host).values("url")
+    return (
+        Actor.objects.filter(host=host).exclude(handle="").exclude(inbox__in=failing_urls).exists()
+    )
 
 
 def is_only_for_outsiders(delivery: Delivery) -> bool:
@@ -30,6 +39,14 @@ def find_barred(deliveries: Collection[Delivery]) -> set[int]:
     hosts_by_inbox = defaultdict(set)
     for inbox, host in outsiders.values_list("inbox", "host").distinct():
         hosts_by_inbox[inbox].add(host)
+    # An actor who has only fetched something is pruned. Then only the holder names their host.
+    if holders_rows := [row for row in deliveries if row.is_for_host]:
+        holders = Holder.objects.filter(
+            user_id__in={row.sender_id for row in holders_rows},
+            inbox__in={row.inbox for row in holders_rows},
+        )
+        for inbox, host in holders.values_list("inbox", "host"):
+            hosts_by_inbox[inbox].add(host)
     hosts_by_row = {
         row: hosts
         for row in deliveries
@@ -40,7 +57,8 @@ def find_barred(deliveries: Collection[Delivery]) -> set[int]:
     return {
         row.id
         for row, hosts in hosts_by_row.items()
-        if not any(host_policies[host].may_talk for host in hosts) and is_only_for_outsiders(row)
+        if not any(host_policies[host].may_talk for host in hosts)
+        and (row.actor_uri or not Actor.objects.filter(inbox=row.inbox, inbox_host="").exists())
     }
 
 
@@ -54,7 +72,7 @@ def find_neighbour(inbox: str, *, user_id: int, without: Collection[str]) -> Act
         host=owner.host if owner else uris.host_of_stored(inbox),
         is_suspended=False,
     ).exclude(inbox__in=without)
-    return neighbours.order_by(F("admitted_at").desc(nulls_last=True)).first()
+    return neighbours.order_by("?").first()  # so each day tries others
 
 
 def is_blocked_by(actor_uri: str, user_id: int) -> bool:

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, QuerySet
 
 from federation.models import Actor, Follower, Holder, Host
 from federation.protocol import uris
@@ -17,14 +17,16 @@ def add_host(user_id: int, actor: Actor) -> None:
 def add_follower(user_id: int, actor: Actor) -> None:
     """Makes a follower's inbox a holder. It replaces its host's holders that have no follower."""
     _add(user_id, {actor.inbox: actor.host})
-    _drop_unfollowed(user_id, actor)
+    # Those on other hosts stay, because anybody can name a third party's inbox as theirs.
+    rows = Holder.objects.filter(user_id=user_id, host=actor.host)
+    _delete_unfollowed(user_id, rows.filter(inbox__startswith=f"https://{actor.host}/"))
 
 
-def replace(user_id: int, refusing_inbox: str, actor: Actor) -> None:
-    """Makes the actor's inbox a holder, in place of another one of its host."""
-    _add(user_id, {actor.inbox: actor.host})
-    if not Follower.objects.filter(user_id=user_id, inbox=refusing_inbox).exists():
-        Holder.objects.filter(user_id=user_id, inbox=refusing_inbox).delete()
+def replace(user_id: int, refusing_inboxes: Collection[str], inbox: str) -> None:
+    """Makes the inbox a holder, in place of those that have refused what it has taken."""
+    add_inboxes(user_id, [inbox])
+    rows = Holder.objects.filter(user_id=user_id, inbox__in=refusing_inboxes).exclude(inbox=inbox)
+    _delete_unfollowed(user_id, rows)
 
 
 def add_inboxes(user_id: int, inboxes: Collection[str]) -> None:
@@ -34,15 +36,11 @@ def add_inboxes(user_id: int, inboxes: Collection[str]) -> None:
 
 
 def _add(user_id: int, hosts_by_inbox: dict[str, str]) -> None:
-    names = sorted({*map(uris.host_of_stored, hosts_by_inbox)})
+    names = sorted({*map(uris.host_of_stored, hosts_by_inbox), *hosts_by_inbox.values()})
     Host.objects.bulk_create([Host(name=name) for name in names], ignore_conflicts=True)
     rows = [Holder(user_id=user_id, inbox=url, host=host) for url, host in hosts_by_inbox.items()]
     Holder.objects.bulk_create(rows, ignore_conflicts=True)
 
 
-def _drop_unfollowed(user_id: int, actor: Actor) -> None:
-    """Spares inboxes on other hosts, because anybody can name a third party's inbox as theirs."""
-    has_follower = Exists(Follower.objects.filter(user_id=user_id, inbox=OuterRef("inbox")))
-    Holder.objects.filter(
-        ~has_follower, user_id=user_id, host=actor.host, inbox__startswith=f"https://{actor.host}/"
-    ).delete()
+def _delete_unfollowed(user_id: int, rows: QuerySet[Holder]) -> None:
+    rows.exclude(Exists(Follower.objects.filter(user_id=user_id, inbox=OuterRef("inbox")))).delete()

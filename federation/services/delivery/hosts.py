@@ -9,6 +9,7 @@ from django.utils import timezone
 from common.database.transactions import atomic
 from federation.models import DEAD_AFTER, Delivery, FailingInbox, Host, Job, Lane, Wait
 from federation.protocol import uris
+from federation.selectors import inboxes
 from federation.selectors.rows import find_first
 from federation.services import lanes
 from federation.services.delivery import waiting
@@ -69,6 +70,8 @@ def record_inbox_failure(
         )
         if counts and host.num_failing_inboxes + 1 >= MAX_FAILING_INBOXES:
             record_failure(name, error, retry_after=retry_after)
+        elif may_pause_host and not inboxes.has_working_inbox(name):  # it may become dead
+            Host.objects.filter(id=host.id, failing_since=None).update(failing_since=timezone.now())
 
 
 def _end_of_pause(num_failures: int) -> datetime:
@@ -90,10 +93,10 @@ def step_aside(head: Delivery) -> None:
             waiting.set_aside(head, Q(inbox=head.inbox), Wait.PAUSE, inbox.paused_until)
 
 
-def record_success(inboxes: Collection[str]) -> None:
+def record_success(urls: Collection[str]) -> None:
     """Ends the failures of the inboxes and their hosts. A pause that has just begun stays."""
-    names = {*map(uris.host_of_stored, inboxes)}
-    FailingInbox.objects.filter(url__in=inboxes, paused_until=None).delete()
+    names = {*map(uris.host_of_stored, urls)}
+    FailingInbox.objects.filter(url__in=urls, paused_until=None).delete()
     _forget_failures(names)
 
 
@@ -140,9 +143,9 @@ def retry(names: Collection[str]) -> None:
             waiting.end_waits(name, Q(waits_for=Wait.REFUSAL))
 
 
-def _end_pauses(name: str, inboxes: QuerySet[FailingInbox]) -> None:
+def _end_pauses(name: str, resumable: QuerySet[FailingInbox]) -> None:
     waiting.lock(name)
-    paused_inboxes = inboxes.filter(host=name, paused_until__isnull=False)
+    paused_inboxes = resumable.filter(host=name, paused_until__isnull=False)
     waiting.end_waits(name, Q(waits_for=Wait.PAUSE, inbox__in=paused_inboxes.values("url")))
     paused_inboxes.update(paused_until=timezone.now())
     wake(Lane.objects.filter(host=name))

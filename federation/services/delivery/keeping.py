@@ -3,61 +3,82 @@
 A server without a shared inbox refuses everything for a person who blocks the sender, or is gone.
 """
 
+from collections.abc import Collection
 from datetime import timedelta
 
 from django.db.models import Q
 from django.utils import timezone
 
 from common.database.transactions import atomic
-from federation.models import Actor, Delivery, FailedAttempt, Kind, Wait
+from federation.models import Actor, Delivery, FailedAttempt, FailingInbox, Key, Kind, Wait
 from federation.protocol import uris
 from federation.selectors import inboxes
-from federation.services import lanes
-from federation.services.delivery import holders, queueing, waiting
+from federation.services.delivery import queueing, waiting
 
 MAX_MOVES = 3
+MAX_FAILURES = 3  # of an inbox, before a delivery for its host goes to another
 RETRY_INTERVAL = timedelta(days=1)
 _BLOCK_KINDS = (Kind.BLOCK, Kind.UNDO_BLOCK)
 # These take something back, so they are still needed when the person's block has ended.
-_KEPT_KINDS = (Kind.DELETE, Kind.UNDO_ANNOUNCE, Kind.UNDO_LIKE, Kind.UNDO_BLOCK)
+_WITHDRAWING_KINDS = (Kind.DELETE, Kind.UNDO_ANNOUNCE, Kind.UNDO_LIKE)
 
 
 def save(delivery: Delivery, status: int) -> FailedAttempt.Outcome:
     """Moves a refused delivery to another inbox of the host, or keeps it, if it is still needed."""
-    is_lasting_block = delivery.kind == Kind.BLOCK and not delivery.is_short_block
-    is_needed = (
-        status in (403, 404, 410)
-        if delivery.is_for_host
-        else status == 403 and (delivery.kind in _KEPT_KINDS or is_lasting_block)
-    )
-    if not is_needed or not inboxes.is_personal(delivery.inbox):
+    if not _is_needed(delivery, status):
         return FailedAttempt.Outcome.REFUSED
-    if delivery.is_for_host and _move(delivery):
+    refused_inboxes = {*delivery.refused_inboxes.split(), delivery.inbox}
+    if (
+        delivery.is_for_host
+        and len(refused_inboxes) <= MAX_MOVES
+        and _move(delivery, refused_inboxes)
+    ):
         return FailedAttempt.Outcome.MOVED
     _keep(delivery)
     return FailedAttempt.Outcome.SET_ASIDE
 
 
-def _move(delivery: Delivery) -> bool:
-    refused_inboxes = [*delivery.refused_inboxes.split(), delivery.inbox]
-    if len(refused_inboxes) > MAX_MOVES:
-        return False
+def _is_needed(delivery: Delivery, status: int) -> bool:
+    if delivery.refused_inboxes:  # the site has chosen this inbox, which may refuse in any way
+        return True
+    if delivery.is_for_host:
+        is_needed = status in (403, 404, 410)
+    elif delivery.kind in _BLOCK_KINDS:
+        is_deleted = Key.objects.filter(user_id=delivery.sender_id, deleted_at__isnull=False)
+        is_needed = status == 403 and not delivery.is_short_block and not is_deleted.exists()
+    else:
+        is_needed = status == 403 and delivery.kind in _WITHDRAWING_KINDS
+    return is_needed and inboxes.is_personal(delivery.inbox)
+
+
+def pass_on(delivery: Delivery) -> bool:
+    """Moves what the host must learn past an inbox that keeps failing. Returns whether it did."""
+    broken_inbox = FailingInbox.objects.filter(url=delivery.inbox, num_failures__gte=MAX_FAILURES)
+    return delivery.is_for_host and broken_inbox.exists() and _move(delivery, {delivery.inbox})
+
+
+def _move(delivery: Delivery, refused_inboxes: Collection[str]) -> bool:
     user_id = delivery.sender_id
     neighbour = inboxes.find_neighbour(delivery.inbox, user_id=user_id, without=refused_inboxes)
     if neighbour is None:
         return False
-    holders.replace(user_id, delivery.inbox, neighbour)
-    lane = waiting.lane_of(uris.host_of_stored(neighbour.inbox), user_id)
-    activity = Delivery.objects.filter(
-        subject_id=delivery.subject_id, kind=delivery.kind, version=delivery.version
+    host = uris.host_of_stored(neighbour.inbox)
+    stored_row = Delivery.objects.filter(id=delivery.id)
+    twin = Delivery.objects.exclude(id=delivery.id).filter(
+        subject_id=delivery.subject_id,
+        kind=delivery.kind,
+        version=delivery.version,
+        inbox=neighbour.inbox,
     )
+    columns = {"is_for_host": True, "refused_inboxes": " ".join(sorted(refused_inboxes))}
     with atomic("federation"):
-        lanes.open_lanes([lane])
-        if activity.filter(inbox=neighbour.inbox).update(is_for_host=True):  # it is on its way
-            activity.filter(id=delivery.id).delete()
+        waiting.lock(host)
+        if twin.update(**columns):
+            stored_row.delete()
         else:
-            activity.filter(id=delivery.id).update(
-                lane_id=lane.id, inbox=neighbour.inbox, refused_inboxes=" ".join(refused_inboxes)
+            lane_id = waiting.lane_of(host, user_id).id
+            stored_row.update(
+                lane_id=lane_id, inbox=neighbour.inbox, **columns, **waiting.NOT_WAITING
             )
     return True
 
@@ -65,16 +86,16 @@ def _move(delivery: Delivery) -> bool:
 def _keep(delivery: Delivery) -> None:
     """Sets the delivery aside for a day. Blocks and their ends wait together, and stay in order."""
     now, related = timezone.now(), Q(id=delivery.id)
-    changes: dict[str, object] = {"refused_inboxes": ""}
-    if delivery.kind in _BLOCK_KINDS:
+    if delivery.is_for_host:  # the next day may try three other inboxes again
+        Delivery.objects.filter(related).update(refused_inboxes=delivery.inbox)
+    elif delivery.kind in _BLOCK_KINDS:
         related = Q(
             kind__in=_BLOCK_KINDS, sender_id=delivery.sender_id, actor_uri=delivery.actor_uri
         )
         if inboxes.is_blocked_by(delivery.actor_uri, delivery.sender_id):  # that may last for years
-            changes["expires_at"] = now + queueing.DURABLE_LIFETIME
+            Delivery.objects.filter(related).update(expires_at=now + queueing.DURABLE_LIFETIME)
     # Deliveries that are kept within the same hour return together.
     until = (now + RETRY_INTERVAL).replace(minute=0, second=0, microsecond=0)
-    Delivery.objects.filter(related).update(**changes)
     waiting.set_aside(delivery, related, Wait.REFUSAL, until)
 
 

@@ -10,7 +10,7 @@ from common.outgoing import client
 from federation.models import Delivery, FailedAttempt, FailingInbox, Host, Lane
 from federation.selectors import inboxes
 from federation.services import lanes
-from federation.services.delivery import hosts, keeping, losses
+from federation.services.delivery import holders, hosts, keeping, losses
 
 log = logging.getLogger(__name__)
 
@@ -25,6 +25,8 @@ def record(delivery: Delivery, host: str, future: Future[client.Response]) -> st
         error, outcome = str(exception), FailedAttempt.Outcome.RETRIED
         hosts.record_failure(host, error)
     elif 200 <= (response := future.result()).status < 300:
+        if delivery.refused_inboxes:
+            holders.replace(delivery.sender_id, delivery.refused_inboxes.split(), delivery.inbox)
         return "sent"
     elif _is_final(delivery, host, response.status):
         log.info("%s refused an activity with status %s", host, response.status)
@@ -34,6 +36,8 @@ def record(delivery: Delivery, host: str, future: Future[client.Response]) -> st
         error, outcome = f"status {response.status}", FailedAttempt.Outcome.RETRIED
         _count_attempt(delivery, response.status)
         _pause(delivery, host, error, response)
+        if keeping.pass_on(delivery):
+            outcome = FailedAttempt.Outcome.MOVED
     losses.record_attempt(delivery, error, outcome)
     return outcome.value
 

@@ -18,7 +18,7 @@ from federation.services import lanes
 
 LANES_PER_HOST = 4
 _SIDE_NUMBER = LANES_PER_HOST
-_NOT_WAITING = {"waits_for": "", "waits_until": None}
+NOT_WAITING = {"waits_for": "", "waits_until": None}
 
 # The time at which the outer query's side lane is due.
 EARLIEST_END = Subquery(
@@ -81,7 +81,7 @@ def resume(host: str) -> None:
         due_rows = select_waiting(host).exclude(waits_until__gt=now)
         for number in range(LANES_PER_HOST):
             rows = due_rows.alias(number=F("sender_id") % LANES_PER_HOST).filter(number=number)
-            rows.update(lane_id=lane_of(host, number).id, **_NOT_WAITING)
+            rows.update(lane_id=lane_of(host, number).id, **NOT_WAITING)
 
 
 def put_kept_first(deliveries: Collection[Delivery]) -> None:
@@ -95,7 +95,7 @@ def put_kept_first(deliveries: Collection[Delivery]) -> None:
     }:
         select_waiting(host).filter(
             waits_for=Wait.REFUSAL, sender_id=sender_id, actor_uri=actor_uri
-        ).update(lane_id=lane_id, **_NOT_WAITING)
+        ).update(lane_id=lane_id, **NOT_WAITING)
 
 
 def _make_due(host: str, due_at: datetime) -> None:

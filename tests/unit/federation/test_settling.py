@@ -3,8 +3,8 @@
 The protocol forces these exceptions:
 
 - A server that refuses everything from a blocked sender cannot learn of that sender's own block of
-  the blocker, or of its end. It also keeps a deleted post while all of its known people block the
-  author. Both last only as long as the blocks.
+  the blocker, or of its end. It also keeps a deleted post while each of its known people has a
+  block with the author. Both last only as long as the blocks.
 - A person's `Follow` may cross a member's `Block` and its `Undo` on the way. If their server ends
   the request without a word, the site counts a follower until that person follows again.
 """
@@ -21,6 +21,7 @@ from federation.models import Delivery, Incoming, Wait
 from tests.support.features.beliefs import read_ours, read_theirs
 from tests.support.features.federating import share
 from tests.support.servers.profiles import GOTOSOCIAL, MASTODON, MISSKEY, PIXELFED, WORDPRESS
+from tweets.models import Tweet
 
 NUM_ROUNDS, STEPS_PER_ROUND = 4, 20
 QUICK_CASES = [(MASTODON, 1), (GOTOSOCIAL, 2), (GOTOSOCIAL, 3), (PIXELFED, 4)]
@@ -37,14 +38,16 @@ class World:
         self.random = random.Random(seed)
         self.people = [server.add_person(name) for name in ("xia", "yuki")]
         self.ids = {person: self.network.look_up(person.uri).result_id for person in self.people}
-        self.tweets, self.deleted_uris, self.log = [], set(), []
+        self.tweets, self.deleted_uris, self.log = [], {}, []
+        self.their_uris = set()
 
     def step(self):
         # Most steps concern the same two, so that their actions meet.
         [member] = self.random.choices([*self.clients], weights=[4, 1])
         [person] = self.random.choices(self.people, weights=[4, 1])
         act = self.random.choices(
-            [self.act_here, self.act_there, self.write, self.pass_time], weights=[4, 4, 2, 4]
+            [self.act_here, self.act_there, self.write_here, self.write_there, self.pass_time],
+            weights=[4, 4, 3, 2, 5],
         )[0]
         self.log.append(f"{member.username}, {person.handle[:3]}: {act(member, person)}")
 
@@ -74,16 +77,47 @@ class World:
         act(person, user_uri(member.id))
         return f"they {act.__name__}"
 
-    def write(self, member, person):
-        if not self.tweets or self.random.random() < 0.5:
+    def write_here(self, member, person):
+        if not self.tweets or self.random.random() < 0.4:
             visibility = self.random.choice(["public", "followers"])
             body = {"content": f"hello @{person.handle}", "visibility": visibility}
             self.tweets.append((member, self.clients[member].post("/tweet", body).json()["tweet"]))
-            return f"post for {visibility}"
-        author, tweet = self.tweets.pop(self.random.randrange(len(self.tweets)))
-        self.clients[author].delete(f"/tweet/{tweet['id']}")
-        self.deleted_uris.add(tweet_uri(tweet["id"]))
-        return "delete"
+            return f"we post for {visibility}"
+        author, tweet = chosen = self.random.choice(self.tweets)
+        client, path = self.clients[author], f"/tweet/{tweet['id']}"
+        if self.random.random() < 0.3:
+            client.patch(path, {"content": f"{tweet['content']} {len(self.log)}"})
+            return "we edit"
+        client.delete(path)
+        self.tweets.remove(chosen)
+        self.deleted_uris[tweet_uri(tweet["id"])] = user_uri(author.id)
+        return "we delete"
+
+    def write_there(self, member, person):
+        if not self.server.posts or self.random.random() < 0.4:
+            post = self.server.post(person, "hello", mentions=[user_uri(member.id)])
+            self.their_uris.add(post["id"])
+            return "they post"
+        post = self.random.choice([*self.server.posts.values()])
+        if self.random.random() < 0.3:
+            self.server.delete(post)
+            return "they delete"
+        method = self.random.choice(["POST", "POST", "DELETE"])
+        for id in Tweet.objects.filter(uri=post["id"]).values_list("id", flat=True):
+            self.clients[member].generic(method, f"/tweet/{id}/like")
+        return f"we {method} a like"
+
+    def list_deleted_copies(self):
+        """Leaves out the posts of a member who has a block with everybody there."""
+        return [
+            uri
+            for uri, author in self.deleted_uris.items()
+            if uri in self.server.copies
+            if not all(self.has_block(person.uri, author) for person in self.people)
+        ]
+
+    def has_block(self, *uris):
+        return uris in self.server.blocks or uris[::-1] in read_ours(self.server).blocks
 
     def pass_time(self, member, person):
         inboxes = self.random.sample(self.server.list_inboxes(), self.random.choice([0, 0, 1]))
@@ -121,6 +155,7 @@ def test_both_sides_agree_once_everything_has_settled(serve, alice, bob, sign_in
         for _ in range(STEPS_PER_ROUND):
             world.step()
         world.settle()
+        assert world.list_deleted_copies() == [], "\n".join(world.log)
         if profile.refuses_the_blocked:
             world.end_their_blocks()
 
@@ -128,5 +163,7 @@ def test_both_sides_agree_once_everything_has_settled(serve, alice, bob, sign_in
         assert ours.follows - server.crossed == theirs.follows, log
         assert ours.requests == theirs.requests == set(), log
         assert ours.blocks == theirs.blocks, log
-        assert world.deleted_uris.isdisjoint(server.copies), log
+        assert world.deleted_uris.keys().isdisjoint(server.copies), log
+        assert theirs.likes <= ours.likes, log
+        assert ours.posts.keys() & world.their_uris <= server.posts.keys(), log
         assert not Delivery.objects.exists(), log

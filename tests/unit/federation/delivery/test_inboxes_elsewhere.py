@@ -4,7 +4,7 @@ import pytest
 
 from accounts import services as accounts
 from common.fediverse.ids import tweet_uri, user_uri
-from federation.models import Delivery, Holder, Host
+from federation.models import Actor, Delivery, Holder, Host
 from federation.services.delivery.waiting import LANES_PER_HOST
 from tests.support.draining import drain
 from tests.support.features.federating import account_of, share
@@ -131,3 +131,24 @@ def test_a_follow_and_its_undo_go_to_the_persons_own_inbox(fediverse, peer, dora
     fediverse.run()
 
     assert peer.take_types() == ["Undo"]
+
+
+def test_an_edit_does_not_go_to_a_suspended_reader_who_is_pruned(fediverse, server, as_alice, post):
+    id = post()
+    assert fediverse.get(tweet_uri(id), server.add_person("blog")).status_code == 200
+    fediverse.run()
+    Actor.objects.all().delete()
+    fediverse.set_rule(server.peer)
+
+    as_alice.patch(f"/tweet/{id}", {"content": "better"})
+    fediverse.run()
+    assert server.take_types() == []
+
+    fediverse.lift_rules()
+    assert server.take_types() == ["Update"]
+
+
+def test_the_page_of_a_host_leads_to_that_of_its_inboxes(server, blog, moderator):
+    page = moderator.get(f"/admin/federation/host/named/{server.peer.host}/").text
+
+    assert f"/admin/federation/host/named/{server.inbox_peer.host}/" in page

@@ -73,7 +73,7 @@ def test_a_failing_inbox_delays_nobody_else_and_keeps_its_order(
     assert (FailingInbox.objects.count(), Lane.objects.count()) == (0, 0)
 
 
-def test_an_inbox_that_keeps_failing_never_pauses_its_host(server, xia, post):
+def test_an_inbox_that_keeps_failing_never_pauses_its_host(server, xia, yuki, post):
     server.failures[xia.document["inbox"]] = 503
     post()
     for _ in range(4):
@@ -82,6 +82,14 @@ def test_an_inbox_that_keeps_failing_never_pauses_its_host(server, xia, post):
     pause = FailingInbox.objects.get().paused_until - timezone.now()
     assert pause.total_seconds() == pytest.approx(120, abs=15)
     assert (Host.objects.get().paused_until, Host.objects.get().failing_since) == (None, None)
+
+
+def test_a_server_whose_only_known_inbox_fails_is_failing(server, xia, post):
+    server.failures[xia.document["inbox"]] = 502
+    post()
+    server.settle()
+
+    assert Host.objects.get().failing_since is not None
 
 
 @pytest.mark.parametrize(("status", "attempts"), [(429, 1), (503, 3)])
