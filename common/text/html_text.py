@@ -9,6 +9,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from html import unescape
 from html.entities import html5
+from unicodedata import category
 
 from common.text.html_links import URL_END, LinkFormatter, separate_urls
 
@@ -55,6 +56,7 @@ _KNOWN_TAGS = {
 _UNKNOWN_TAG_PATTERN = re.compile(
     rf"<(?!/?(?:{'|'.join(sorted(_KNOWN_TAGS))})[\s/>])", re.ASCII | re.IGNORECASE
 )
+_MAX_EMOJI_LENGTH = 10  # in code points
 _SYNONYMS = {"s": "del", "strike": "del"}
 # Elements that are nested deeper than this are not formatted, because each level copies the text
 # inside it.
@@ -112,7 +114,11 @@ def escape_unknown_tags(html: str) -> str:
 def is_emoji(image: Mapping[str, str]) -> bool:
     """Returns whether an `<img>` with these attributes is written as its alt text."""
     has_class = any(word in image.get("class", "") for word in ("emoji", "smiley"))
-    return has_class or bool(_SHORTCODE_PATTERN.fullmatch(image.get("alt", "")))
+    alt = image.get("alt", "")
+    is_symbol = (
+        0 < len(alt) <= _MAX_EMOJI_LENGTH and category(alt[0]) == "So" and not re.search(r"\w", alt)
+    )
+    return has_class or is_symbol or bool(_SHORTCODE_PATTERN.fullmatch(alt))
 
 
 @dataclass(slots=True)
@@ -227,6 +233,8 @@ class _Writer:
 
     def _open_cell(self) -> None:
         if self._has_cells:
+            while self._pieces and self._pieces[-1] == "\n\n" and not self._spans:
+                self._pieces.pop()  # the previous cell has ended with a paragraph
             self._pieces.append("| " if self._is_line_start() else " | ")
         self._has_cells = self._is_item_empty = True
 

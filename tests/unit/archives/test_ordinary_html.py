@@ -102,6 +102,8 @@ def test_a_url_gets_a_space_only_where_it_needs_one(html, text):
         ("a<table><tr><td>3</td><td>4</td><td>5</td></tr></table>b", "a\n\n3 | 4 | 5\n\nb"),
         ("<tr>\n<th>a</th>\n<th>b</th>\n</tr>\n<tr>\n<td></td>\n<td>4</td>\n</tr>", "a | b\n| 4"),
         ("a<details><summary>b</summary>c</details>d", "a\n\nb\nc\n\nd"),
+        ("<tr><td><p>3</p></td><td><p>4</p></td></tr>", "3 | 4"),
+        ('a <img alt="😀" src="x.png"> <img alt="© Dora" src="y.png">', "a 😀"),
         ("a<hr>b", "a\n\nb"),
         ("<dl><dt>a</dt><dd>b</dd><dt>c<dd>d</dl>", "a\nb\nc\nd"),
         ("<figure>a<figcaption>b</figcaption></figure>c", "a\nb\n\nc"),
