@@ -22,6 +22,9 @@ from common.database.transactions import alias
 
 Row = TypeVar("Row", bound=Model)
 
+# Separates the statements of one query, which only PostgreSQL can run.
+NEXT_STATEMENT = ";\n"
+
 _ANY_PATTERN = re.compile(r"= ANY\((%\(\w+\)s)\)")
 
 
@@ -52,7 +55,7 @@ def to_sql(rows: QuerySet[Any, Any]) -> str:
 
 
 def fetch(
-    service: str, statement: str, **values: int | str | datetime | list[int]
+    service: str, statement: str, **values: int | str | bytes | datetime | list[int]
 ) -> list[tuple[Any, ...]]:
     """Returns the rows of a statement with parameters such as `%(user_id)s`.
 

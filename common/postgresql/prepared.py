@@ -12,13 +12,13 @@ from typing import Any
 
 from psycopg2 import errors, extensions
 
-from common.database.queries import PreparedStatement
+from common.database.queries import NEXT_STATEMENT, PreparedStatement
 
 # This limit is per connection. Further statements are not prepared.
 MAX_STATEMENTS = 100
 
 _TABLE_PATTERN = re.compile(r'FROM "?([a-z]+_[a-z]+)')
-_SQL_TYPES = {int: "bigint", str: "text", list: "bigint[]", datetime: "timestamptz"}
+_SQL_TYPES = {int: "bigint", bytes: "bytea", str: "text", list: "bigint[]", datetime: "timestamptz"}
 # Without `force_generic_plan`, PostgreSQL plans every execution of a statement whose limit is a
 # parameter. A generic plan does not know the limit and expects a tenth of all rows, so PostgreSQL
 # might JIT-compile the statement or start parallel workers. Either takes far longer than reading a
@@ -45,7 +45,7 @@ class Cursor(extensions.cursor):
         connection = self.connection
         try:
             return super().execute(
-                connection.prepared.get(query) or self._prepare(query, vars), vars
+                connection.prepared.get(query) or self._prepare_all(query, vars), vars
             )
         except (errors.FeatureNotSupported, errors.InvalidSqlStatementName):
             # A migration has changed the type of a column, or the session was reset.
@@ -54,6 +54,13 @@ class Cursor(extensions.cursor):
             if not connection.autocommit:
                 raise
             return super().execute(query, vars)
+
+    def _prepare_all(self, query: str, values: Mapping[str, object]) -> str:
+        """Prepares each of the statements in the query. They still share one round trip."""
+        return ";".join(
+            self.connection.prepared.get(statement) or self._prepare(statement, values)
+            for statement in query.split(NEXT_STATEMENT)
+        )
 
     def _prepare(self, statement: str, values: Mapping[str, object]) -> str:
         """Prepares the statement if possible, and returns the SQL that runs it."""

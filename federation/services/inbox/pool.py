@@ -12,7 +12,7 @@ from hashlib import sha256
 
 from django.db import connections
 
-from common.database.queries import fetch
+from common.database.queries import NEXT_STATEMENT, fetch
 from common.database.transactions import alias, atomic
 from common.ids import new_id
 from federation.errors import Refused
@@ -34,13 +34,17 @@ _SIZE_SQL = "SELECT COALESCE(sum(num_places), 0) FROM federation_unverified"
 _HOST_SIZE_SQL = f"{_SIZE_SQL} WHERE lane_id = %(lane_id)s"
 
 # PostgreSQL runs both statements as one transaction, in one round trip instead of six. The second
-# takes its snapshot after the first has got the locks.
+# takes its snapshot after the first has got the locks. Its plan must use the indexes, although the
+# pool is usually empty when it is made.
 #
 # Counting a large pool costs more than the rest of the request. Each transaction adds one row at
 # most, so an earlier count plus the number of transactions since then is an upper bound. The rows
 # are counted only if that bound comes close to the limit. An index has the few large rows.
 _ADD_TO_POOL_SQL = f"""
-SELECT pg_advisory_xact_lock(hashtextextended('pool', number)) FROM unnest(%(locks)s) number;
+SELECT pg_advisory_xact_lock(hashtextextended('pool', number)),
+    set_config('enable_seqscan', 'off', true)
+FROM unnest(%(locks)s) number
+{NEXT_STATEMENT}
 WITH limits (max_rows) AS MATERIALIZED (
     SELECT %(limit)s - COALESCE(sum(num_places - 1), 0) FROM federation_unverified
     WHERE num_places > 1
@@ -62,15 +66,27 @@ WITH limits (max_rows) AS MATERIALIZED (
         activity, fetched_user_id, fetched, num_places
     )
     SELECT %(id)s, %(lane_id)s, %(due_at)s, 0, %(fingerprint)s, %(key_uri)s, %(signed_text)s,
-        %(signature)s, %(signed_at)s, %(activity)s, %(fetched_user_id)s, %(fetched)s,
-        %(num_places)s
+        %(signature)s, %(signed_at)s, NULLIF(%(activity)s::jsonb, 'null'),
+        NULLIF(%(fetched_user_id)s, 0), NULLIF(%(fetched)s::jsonb, 'null'), %(num_places)s
     FROM pool WHERE room > %(reserve)s ON CONFLICT DO NOTHING
 )
 SELECT room, max_rows, txid_snapshot_xmin(txid_current_snapshot()) FROM pool
 """  # noqa: S608 only constants
+_PLAIN_COLUMNS = (
+    "id",
+    "lane_id",
+    "due_at",
+    "fingerprint",
+    "key_uri",
+    "signed_text",
+    "signature",
+    "signed_at",
+    "num_places",
+)
 
 # The last known number of rows, minus the id of the oldest transaction that was open at that time.
-_size_offset: int | None = None
+# The first value makes the bound negative, so that the rows are counted.
+_size_offset = -(2**62)
 _full_until = 0.0  # by the monotonic clock
 
 
@@ -111,20 +127,20 @@ def _try_to_add(row: Unverified, lane: Lane, lock_numbers: Sequence[int]) -> boo
     if time.monotonic() < _full_until:
         raise _backlog_error()
     reserve = _NUM_POOL_LOCKS - len(lock_numbers)
-    values = {
-        **vars(row),
-        "limit": MAX_POOL_SIZE,
-        "host_limit": MAX_POOLED_PER_HOST,
-        "size_offset": _size_offset,
-        "activity": row.activity and json.dumps(row.activity),
-        "fetched": row.fetched and json.dumps(row.fetched),
-        "host": lane.host,
-        "locks": list(lock_numbers),
-        "reserve": reserve,
-    }
-    with connections[alias("federation")].cursor() as cursor:
-        cursor.execute(_ADD_TO_POOL_SQL, values)
-        room, max_rows, transaction_id = cursor.fetchone()
+    [(room, max_rows, transaction_id)] = fetch(
+        "federation",
+        _ADD_TO_POOL_SQL,
+        **{name: getattr(row, name) for name in _PLAIN_COLUMNS},
+        activity=json.dumps(row.activity),
+        fetched=json.dumps(row.fetched),
+        fetched_user_id=row.fetched_user_id or 0,
+        limit=MAX_POOL_SIZE,
+        host_limit=MAX_POOLED_PER_HOST,
+        size_offset=_size_offset,
+        host=lane.host,
+        locks=list(lock_numbers),
+        reserve=reserve,
+    )
     if room is None:  # only this host's places are taken
         raise _backlog_error()
     if room <= 0:

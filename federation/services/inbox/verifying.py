@@ -90,8 +90,9 @@ def _fetch_owner(key_uri: str, fetcher: Fetcher) -> Task[ActorDocument]:
 
 def _record_fetch(key_uri: str) -> None:
     expires_at = timezone.now() + KEY_FETCH_INTERVAL
-    values = {"expires_at": expires_at, "has_failed": False, "num_failures": 0}
-    KeyFetch.objects.update_or_create(url=uris.find_url(key_uri), defaults=values)
+    _store_fetch(
+        KeyFetch(url=uris.find_url(key_uri) or "", expires_at=expires_at, has_failed=False)
+    )
 
 
 def _record_failure(key_uri: str) -> datetime:
@@ -101,9 +102,16 @@ def _record_failure(key_uri: str) -> datetime:
     count = last_fetch.num_failures if last_fetch else 0
     pause = _FIRST_PAUSES[count] if count < len(_FIRST_PAUSES) else KEY_FETCH_INTERVAL
     expires_at = timezone.now() + pause
-    values = {"expires_at": expires_at, "has_failed": True, "num_failures": count + 1}
-    KeyFetch.objects.update_or_create(url=url, defaults=values)
+    _store_fetch(KeyFetch(url=url, expires_at=expires_at, has_failed=True, num_failures=count + 1))
     return expires_at
+
+
+def _store_fetch(row: KeyFetch) -> None:
+    """Takes one statement, because a flood makes many fetches fail at once."""
+    columns = ["expires_at", "has_failed", "num_failures"]
+    KeyFetch.objects.bulk_create(
+        [row], update_conflicts=True, unique_fields=["url"], update_fields=columns
+    )
 
 
 def _promote(row: Unverified) -> bool:
