@@ -110,7 +110,7 @@ class DomainRule(models.Model):
 class Refusal(models.Model):
     """Counts the activities from or to a host that the site has dropped for one reason."""
 
-    # empty for the hosts of which the site knows no actor, because anybody can make such names up
+    # usually empty if the site knows no actor of the host, because anybody can make such names up
     host = models.TextField()
     # a key of `federation.errors.REASONS` or of `federation.services.delivery.losses.REASONS`
     reason = models.TextField()

@@ -2,15 +2,17 @@
 
 from collections.abc import Collection
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 
-from federation.models import Actor, ReceivedActivity
+from federation.models import Actor, ReceivedActivity, SentFollow
 
 
 def find_groups(root_ids: Collection[int]) -> dict[int, Actor]:
-    """Returns the group that announced each thread first. Any other group may repost it later."""
+    """Returns the followed group that announced each thread first. Others may repost it later."""
+    is_followed = Exists(SentFollow.objects.filter(actor=OuterRef("actor")))
+    is_announced = Q(is_followed, type="Announce", is_restricted=False, actor__is_group=True)
     rows = ReceivedActivity.objects.filter(
-        Q(type=ReceivedActivity.THREAD) | Q(type="Announce", actor__is_group=True),
+        Q(type=ReceivedActivity.THREAD) | is_announced,
         target_id__in=root_ids,
         undone_at=None,
     )

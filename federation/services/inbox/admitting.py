@@ -1,8 +1,11 @@
 """Checks and stores the requests of other servers. Nothing here waits for the network."""
 
 import math
+from collections.abc import Iterable
 from contextlib import suppress
 from datetime import datetime
+from typing import Any, NamedTuple
+from zlib import crc32
 
 from django.db import IntegrityError
 from django.utils import timezone
@@ -12,7 +15,7 @@ from common.database.transactions import alias
 from federation.errors import Dropped, Refused
 from federation.models import Actor, Holder, Incoming, Job, KeyFetch, Unverified
 from federation.protocol import uris
-from federation.protocol.incoming import read_activity
+from federation.protocol.incoming import DELETE_POST, SAVE_POST, Activity, read_activity
 from federation.protocol.signatures import Signature
 from federation.selectors import policies
 from federation.services import lanes, refusals
@@ -24,6 +27,8 @@ from hydration.shapes import Json
 MAX_INCOMING_PER_HOST = 10_000  # in the places that `pool` explains
 # A post may wait for a third host. That delays only the actors who share its lane.
 LANES_PER_HOST = 8
+# A forwarded post always needs a request to its origin, so it holds up nobody's own activities.
+_HINT_LANES_PER_HOST = 4
 
 # Each request of a flood runs these queries. The ORM would take several times as long.
 # An actor's id names its only key, too. PeerTube signs like that.
@@ -44,6 +49,16 @@ SELECT (SELECT count(*) FROM federation_incoming WHERE lane_id = ANY(%(lane_ids)
     WHERE lane_id = ANY(%(lane_ids)s) AND num_places > 1
 )
 """
+# Everything that the inbox needs to know of a sender, in one round trip and from one snapshot.
+_SENDER_SQL = f"""
+SELECT ({_BACKLOG_SQL}),
+    EXISTS (SELECT 1 FROM federation_host WHERE name = %(host)s AND failing_since IS NOT NULL)
+        OR EXISTS (SELECT 1 FROM federation_failinginbox WHERE host = %(host)s),
+    expires_at, has_failed, known.*
+FROM (SELECT 1) AS request
+LEFT JOIN federation_keyfetch ON url = %(url)s AND expires_at > %(now)s
+LEFT JOIN ({_KEY_SQL}) AS known ON true
+"""  # noqa: S608 only constants
 _KEY_FETCH_SQL = "SELECT expires_at, has_failed FROM federation_keyfetch WHERE url = %(url)s"
 
 
@@ -56,14 +71,22 @@ class KeyUnavailable(Refused):
         super().__init__(503, "key_unavailable", message)
 
 
+class _Sender(NamedTuple):
+    signer: Actor | None
+    key_fetch: KeyFetch | None
+    backlog: int  # of its host, in places
+    has_failures: bool  # deliveries to its host have failed
+
+
 def admit_activity(signature: Signature, document: Json) -> None:
     """Stores the activity, or counts why it is dropped. Raises `Refused`.
 
     The caller has checked the rules for the key's host.
     """
-    signer, key_fetch = _find_signer_or_fetch(signature)
+    signer, key_fetch, backlog, has_failures = _read_sender(signature)
     if signer:
         require_hosts(*signer.hosts - {uris.host_of(signature.key_uri)})
+    if signer and has_failures:
         hosts.record_request(signer.host)
     try:
         activity = read_activity(document)
@@ -78,7 +101,8 @@ def admit_activity(signature: Signature, document: Json) -> None:
 
     if signer is None:
         _require_fetchable(key_fetch)
-    _require_backlog_room(uris.host_of(signature.key_uri))
+    # This applies to a request for the pool, too, because nothing refuses it once it is verified.
+    pool.require_room(MAX_INCOMING_PER_HOST - backlog)
     values = activity._asdict()
     if signer is None:
         pool.add(signature, Unverified(activity=values))
@@ -96,12 +120,11 @@ def admit_activity(signature: Signature, document: Json) -> None:
 
 def require_room(signature: Signature) -> None:
     """Refuses a request that could not be stored, before the costly reading of a large body."""
-    signer, key_fetch = _find_signer_or_fetch(signature)
-    host = uris.host_of(signature.key_uri)
-    if signer is None:
-        _require_fetchable(key_fetch)
-        pool.require_host_room(pool.lane_of(host).id)
-    _require_backlog_room(host)
+    sender = _read_sender(signature)
+    if sender.signer is None:
+        _require_fetchable(sender.key_fetch)
+        pool.require_host_room(pool.lane_of(uris.host_of(signature.key_uri)).id)
+    pool.require_room(MAX_INCOMING_PER_HOST - sender.backlog)
 
 
 def _require_fetchable(last_fetch: KeyFetch | None) -> None:
@@ -111,20 +134,18 @@ def _require_fetchable(last_fetch: KeyFetch | None) -> None:
         raise Refused(401, "bad_signature", "the signature does not match the key")
 
 
-def _require_backlog_room(host: str) -> None:
-    """Also applies to a request for the pool, because nothing refuses it once it is verified."""
-    lane_ids = [lanes.id_of(Job.RECEIVE, host, number) for number in range(LANES_PER_HOST)]
-    [(backlog,)] = fetch("federation", _BACKLOG_SQL, lane_ids=lane_ids)
-    pool.require_room(MAX_INCOMING_PER_HOST - backlog)
-
-
 def add_verified(row: Incoming) -> None:
-    lanes.add(row, lanes.lane_of(Job.RECEIVE, row.signer.host, row.signer.id % LANES_PER_HOST))
+    activity, number = Activity(**row.activity), row.signer.id % LANES_PER_HOST
+    if activity.type in (SAVE_POST, DELETE_POST) and activity.actor_uri != row.signer.uri:
+        origin = uris.host_of(activity.post_uri)
+        number = LANES_PER_HOST + crc32(origin.encode()) % _HINT_LANES_PER_HOST
+        row.awaited_uri = activity.post_uri
+    lanes.add(row, lanes.lane_of(Job.RECEIVE, row.signer.host, number))
 
 
 def record_fetch(signature: Signature, fetched: Fetched) -> None:
     """Makes the signer's host a holder of the user, once its signature is verified."""
-    signer, key_fetch = _find_signer_or_fetch(signature)
+    signer, key_fetch, *_ = _read_sender(signature)
     if signer:
         catching_up.add_reader(signer, fetched)
         return
@@ -139,19 +160,31 @@ def record_fetch(signature: Signature, fetched: Fetched) -> None:
             pool.add(signature, row)
 
 
-def _find_signer_or_fetch(signature: Signature) -> tuple[Actor | None, KeyFetch | None]:
-    if signer := find_signer(signature):
-        return signer, None
-    key_fetch = find_key_fetch(signature.key_uri)
-    if key_fetch and not key_fetch.has_failed:  # the key may have been stored between the two reads
-        signer = find_signer(signature)
-    return signer, key_fetch
+def _read_sender(signature: Signature) -> _Sender:
+    host, url = uris.host_of(signature.key_uri), uris.find_url(signature.key_uri) or ""
+    values = {"host": host, "url": url, "uri": signature.key_uri}
+    rows = fetch(
+        "federation", _SENDER_SQL, now=timezone.now(), lane_ids=_list_lane_ids(host), **values
+    )
+    backlog, has_failures, expires_at, has_failed = rows[0][:4]
+    key_fetch = expires_at and KeyFetch(url=url, expires_at=expires_at, has_failed=has_failed)
+    signer = _choose_signer(signature, (row[4:] for row in rows))
+    return _Sender(signer, key_fetch, backlog, bool(has_failures))
+
+
+def _list_lane_ids(host: str) -> list[int]:
+    numbers = range(LANES_PER_HOST + _HINT_LANES_PER_HOST)
+    return [lanes.id_of(Job.RECEIVE, host, number) for number in numbers]
 
 
 def find_signer(signature: Signature) -> Actor | None:
     """Returns the key's owner, or None if the key is unknown or did not make the signature."""
-    for pem, *values in fetch("federation", _KEY_SQL, uri=signature.key_uri):
-        if signature.is_by(pem):
+    return _choose_signer(signature, fetch("federation", _KEY_SQL, uri=signature.key_uri))
+
+
+def _choose_signer(signature: Signature, key_rows: Iterable[tuple[Any, ...]]) -> Actor | None:
+    for pem, *values in key_rows:
+        if pem and signature.is_by(pem):
             return Actor.from_db(alias("federation"), _SIGNER_COLUMNS, values)
     return None
 

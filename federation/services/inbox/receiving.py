@@ -101,7 +101,7 @@ def _apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
         case "Flag":
             reports.receive(actor, activity, key=activity.uri or row.fingerprint)
         case _ if activity.post_uri:
-            with receiving_posts.stepping_aside(row, activity.post_uri):
+            with receiving_posts.stepping_aside(row, activity):
                 yield from _apply_to_target(row, activity, fetcher)
         case _:
             yield from _apply_to_target(row, activity, fetcher)
@@ -109,7 +109,7 @@ def _apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
 
 def _apply_to_target(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
     if activity.type == WRAPPED_CREATE:
-        return groups.add_post(row.signer, activity, fetcher, signed_at=row.signed_at)
+        return groups.add_post(row, activity, fetcher)
     if activity.type == WRAPPED_DELETE:
         return groups.remove_post(row.signer, activity, fetcher)
     return undoable.apply(row.signer, activity, fetcher, signed_at=row.signed_at)

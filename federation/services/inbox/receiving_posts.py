@@ -13,7 +13,7 @@ from common.database.queries import fetch
 from federation.errors import Dropped, Postponed
 from federation.models import Actor, Incoming
 from federation.protocol import uris
-from federation.protocol.incoming import DELETE_POST, Activity
+from federation.protocol.incoming import DELETE_POST, WRAPPED_DELETE, Activity
 from federation.protocol.posts import Post, read_post
 from federation.services import batching
 from federation.services.fetching import Fetcher, Task
@@ -37,21 +37,24 @@ def apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[bool]:
     elif activity.post and is_signed:
         return (yield from _save_signed(row, Post(**activity.post), fetcher))
     else:
-        with stepping_aside(row, activity.post_uri):
-            check = _check_deletion if activity.type == DELETE_POST else _save_from_origin
-            yield from check(activity, fetcher)
+        with stepping_aside(row, activity):
+            check = _check_deletion if activity.type == DELETE_POST else _save_hinted
+            yield from check(row, activity, fetcher)
     return True
 
 
 @contextmanager
-def stepping_aside(row: Incoming, post_uri: str) -> Iterator[None]:
+def stepping_aside(row: Incoming, activity: Activity) -> Iterator[None]:
     """Keeps a post whose host does not respond from holding up the signer's other activities."""
     try:
         yield
     except Postponed:
-        if row.num_failures >= _MAX_FETCH_RETRIES:
+        # A hint is often the only deletion or edit that comes, so those get all of a row's retries.
+        is_edit = bool(activity.post and activity.post.get("version"))
+        is_change = is_edit or activity.type in (DELETE_POST, WRAPPED_DELETE)
+        if row.num_failures >= _MAX_FETCH_RETRIES and not is_change:
             raise Dropped("unreachable") from None
-        Incoming.objects.filter(id=row.id).update(awaited_uri=post_uri)
+        Incoming.objects.filter(id=row.id).update(awaited_uri=activity.post_uri)
         raise
 
 
@@ -85,6 +88,21 @@ def _free_uri(uri: str, author: Actor, fetcher: Fetcher) -> Task[bool]:
         return False
     remote_tweets.delete_tweet(uri, user_id=known_post.user_id, frees_uri=True)
     return True
+
+
+def _save_hinted(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
+    """Waits if the hint has overtaken the activity that brings its post's parent, or its post."""
+    needed_uris = {activity.post_uri, activity.post["parent_uri"] if activity.post else ""} - {""}
+    # This is read first, because that activity may be done by the time that this one is dropped.
+    is_early = row.signer.incoming.filter(
+        id__lt=row.id, activity__post_uri__in=needed_uris
+    ).exists()
+    try:
+        yield from _save_from_origin(activity, fetcher)
+    except Dropped as error:
+        if is_early and error.reason == "unwanted":
+            raise Postponed from None
+        raise
 
 
 def _save_from_origin(activity: Activity, fetcher: Fetcher) -> Task[None]:
@@ -126,6 +144,6 @@ def _replies_to_followed(post: Post) -> bool:
     return parent is not None and all(_are_followed([parent.user_id]))
 
 
-def _check_deletion(activity: Activity, fetcher: Fetcher) -> Task[None]:
+def _check_deletion(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
     if not (yield from posts.delete_if_gone(activity.post_uri, fetcher)):
         raise Dropped("wrong_signer")

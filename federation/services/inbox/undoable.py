@@ -39,8 +39,8 @@ def apply(
     actor: Actor, activity: Activity, fetcher: Fetcher, *, signed_at: datetime | None
 ) -> Task[None]:
     if is_restricted := activity.type == RESTRICTED_ANNOUNCE:
-        locked_reposts.require_locked(actor, activity)
         activity = activity._replace(type="Announce")
+        _require_locked(actor, activity)
     row = _add_request(actor, activity, signed_at)
     if activity.type == "Announce":
         activity = activity._replace(target_id=(yield from find_reposted(actor, activity, fetcher)))
@@ -75,6 +75,20 @@ def apply(
         locked_reposts.end_if_unlocked(actor)
 
 
+def _require_locked(actor: Actor, announce: Activity) -> None:
+    """Also ends a repost that an interrupted attempt has made, before the account was unlocked."""
+    try:
+        locked_reposts.require_locked(actor, announce)
+    except Dropped:
+        _end_effect(actor, _with_known_target(announce)._replace(is_undone=True))
+        raise
+
+
+def _with_known_target(activity: Activity) -> Activity:
+    known_post = remote_tweets.find_post(activity.post_uri) if activity.post_uri else None
+    return activity._replace(target_id=known_post.id) if known_post else activity
+
+
 def _add_request(actor: Actor, activity: Activity, signed_at: datetime | None) -> ReceivedActivity:
     """Returns the activity's row, which is not saved yet. Drops an activity that stays undone."""
     row = actor.activities.filter(uri=activity.uri).first()
@@ -90,7 +104,9 @@ def _add_request(actor: Actor, activity: Activity, signed_at: datetime | None) -
     return row
 
 
-def find_reposted(actor: Actor, announce: Activity, fetcher: Fetcher) -> Task[int]:
+def find_reposted(
+    actor: Actor, announce: Activity, fetcher: Fetcher, *, may_wait: bool = False
+) -> Task[int]:
     """Returns the id of the announced tweet. An unknown remote post is fetched."""
     if posts.is_deleted_by(actor, announce.post_uri or tweet_uri(announce.target_id)):
         raise Dropped("undone")
@@ -100,7 +116,7 @@ def find_reposted(actor: Actor, announce: Activity, fetcher: Fetcher) -> Task[in
         raise Dropped("unwanted")
     if actors.is_suspended(actor):
         raise Dropped("not_permitted")
-    return (yield from posts.find_or_fetch(announce.post_uri, fetcher))
+    return (yield from posts.find_or_fetch(announce.post_uri, fetcher, may_wait=may_wait))
 
 
 def _end_follow_after_missed_block(actor: Actor, activity: Activity) -> None:
@@ -161,8 +177,7 @@ def _discard_waiting(kind: Kind, actor: Actor, user_id: int) -> None:
 
 def undo(actor: Actor, activity: Activity, *, signed_at: datetime) -> None:
     """Finds the activity by its id. A `Follow` may have a made-up id, and others may have none."""
-    if activity.post_uri and (known_post := remote_tweets.find_post(activity.post_uri)):
-        activity = activity._replace(target_id=known_post.id)
+    activity = _with_known_target(activity)
     is_by_target = bool(activity.target_id) and (activity.type == "Follow" or not activity.uri)
     stored = actor.activities.filter(uri=activity.uri).first()
     if stored and (signed_times.has_arrived(stored) or not is_by_target):

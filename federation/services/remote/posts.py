@@ -31,17 +31,17 @@ class _Ancestor(NamedTuple):
     author: Actor
 
 
-class ParentMissing(Exception):
+class ParentMissing(Postponed):
     """A reply's parent is not available now, but may be in a moment."""
 
 
-def find_or_fetch(uri: str, fetcher: Fetcher) -> Task[int]:
+def find_or_fetch(uri: str, fetcher: Fetcher, *, may_wait: bool = False) -> Task[int]:
     """Returns the id of the post, which may be deleted. An unknown one is fetched and stored."""
     if known_post := remote_tweets.find_post(uri):
         return known_post.id
     post = read_post((yield from fetcher.get_document_of_page(uri)))
     author = yield from actors.resolve(post.author_uri, fetcher)
-    return (yield from store(post, author, fetcher, is_wanted=True))
+    return (yield from store(post, author, fetcher, is_wanted=True, may_wait=may_wait))
 
 
 def concerns_member(post: Post) -> bool:

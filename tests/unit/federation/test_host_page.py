@@ -6,6 +6,7 @@ import pytest
 from django.utils import timezone
 from django.utils.html import escape
 
+from common.fediverse.ids import user_uri
 from federation import errors
 from federation.models import Delivery, FailedAttempt, Host, Refusal
 from federation.services.delivery import losses
@@ -121,3 +122,13 @@ def test_only_moderators_read_the_page(client, path):
     client.force_login(UserFactory.create(is_staff=True))
 
     assert client.get(path).status_code == 403
+
+
+def test_a_new_server_whose_key_is_refused_has_a_page(
+    fediverse, peer, dora, alice, moderator, path
+):
+    peer.routes[dora.path] = respond(403)
+
+    fediverse.send(dora, "Follow", user_uri(alice.id))
+
+    assert escape(errors.REASONS["fetch_refused"]) in moderator.get(path).text

@@ -1,10 +1,14 @@
 """A locked person reposts for followers only. alice follows dora, and carol does not."""
 
 import pytest
+from django.db import OperationalError
 
 from accounts import services as accounts
 from common.fediverse.ids import tweet_uri, user_uri
 from common.ids import STATUS_ID_OFFSET
+from federation.models import Actor
+from federation.services.inbox import undoable
+from federation.services.remote import refresh_queue
 from tests.support.features.federating import account_of, share, tweet_of
 from tests.support.servers.loopback_sites import respond
 from tests.support.visitors.third_party import app_of
@@ -108,3 +112,28 @@ def test_unlocking_ends_the_reposts_for_followers(fediverse, dora, emil, follow,
     fediverse.run()
 
     assert feed() == ["also public"]
+
+
+def test_a_repost_that_a_crash_has_left_ends_if_the_account_is_unlocked(
+    fediverse, dora, post, monkeypatch
+):
+    def lose_connection(row):
+        raise OperationalError
+
+    fediverse.look_up(dora.uri)
+    id = post()
+    fediverse.post(dora, dora.activity("Announce", tweet_uri(id), to=dora.followers))
+    with monkeypatch.context() as patch:
+        patch.setattr(undoable, "_store", lose_connection)
+        with pytest.raises(OperationalError):
+            fediverse.run()
+    fediverse.restart()  # the dead worker still holds the lease
+    dora.document["manuallyApprovesFollowers"] = False
+    refresh_queue.queue_profile(Actor.objects.get(uri=dora.uri))
+    fediverse.run()
+    assert Tweet.objects.get(id=id).num_reposts == 1
+
+    fediverse.end_pauses()
+    fediverse.run()
+
+    assert Tweet.objects.get(id=id).num_reposts == 0
