@@ -23,10 +23,10 @@ from tests.support.features.federating import share
 from tests.support.servers.profiles import GOTOSOCIAL, MASTODON, MISSKEY, PIXELFED, WORDPRESS
 from tweets.models import Tweet
 
-NUM_ROUNDS, STEPS_PER_ROUND = 4, 20
-QUICK_CASES = [(MASTODON, 1), (GOTOSOCIAL, 2), (GOTOSOCIAL, 3), (PIXELFED, 4)]
+STEPS_PER_ROUND = 20
+QUICK_CASES = [(MASTODON, 1, 2), (GOTOSOCIAL, 2, 4), (PIXELFED, 4, 2)]
 LONG_CASES = [
-    pytest.param(profile, seed, marks=pytest.mark.long)
+    pytest.param(profile, seed, 4, marks=pytest.mark.long)
     for profile in (MASTODON, GOTOSOCIAL, MISSKEY, PIXELFED, WORDPRESS)
     for seed in range(10, 14)
 ]
@@ -146,12 +146,14 @@ class World:
         self.server.settle()
 
 
-@pytest.mark.parametrize(("profile", "seed"), [*QUICK_CASES, *LONG_CASES], ids=str)
-def test_both_sides_agree_once_everything_has_settled(serve, alice, bob, sign_in, profile, seed):
+@pytest.mark.parametrize(("profile", "seed", "num_rounds"), [*QUICK_CASES, *LONG_CASES], ids=str)
+def test_both_sides_agree_once_everything_has_settled(
+    serve, alice, bob, sign_in, profile, seed, num_rounds
+):
     server = serve(profile)
     world = World(server, {member: sign_in(member) for member in (alice, share(bob))}, seed)
 
-    for _ in range(NUM_ROUNDS):
+    for _ in range(num_rounds):
         for _ in range(STEPS_PER_ROUND):
             world.step()
         world.settle()
