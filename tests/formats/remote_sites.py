@@ -81,6 +81,7 @@ def load_person(credentials: Credentials, peer: Peer, name: str) -> Person:
     person.key_uri, person.followers = document["publicKey"]["id"], document["followers"]
     person.key = serialization.load_der_private_key(b64decode(credentials.actors_key), None)
     peer.routes[person.uri.removeprefix(peer.url)] = serve_json(document)
+    peer.routes[document["inbox"].removeprefix(peer.url)] = peer.accept
     peer.add_webfinger(name, person.uri)
     return person
 
