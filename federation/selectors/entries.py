@@ -111,7 +111,7 @@ def find_readers(entry: SharedEntry, actors: Collection[Actor]) -> list[Actor]:
     """Returns the actors who may read the entry now."""
     relations = accounts.find_relations([(actor.id, entry.sender_id) for actor in actors])
     hidden_ids = accounts.find_hidden([actor.id for actor in actors]).user_ids
-    host_policies = policies.get_policies({host for actor in actors for host in actor.hosts})
+    barred_ids = policies.find_barred_actors(actors)
     audience = audience_of(entry.tweet)
     if entry.tweet.reposted_by_id and entry.is_restricted:
         audience = Audience(includes_followers=True, recipient_ids=entry.actors)
@@ -121,7 +121,7 @@ def find_readers(entry: SharedEntry, actors: Collection[Actor]) -> list[Actor]:
         people = People(actor.id, relations={entry.sender_id: relation})
         return (
             actor.id not in hidden_ids
-            and all(host_policies[host].may_talk for host in actor.hosts)
+            and actor.id not in barred_ids
             and people.may_see(audience, author_id=entry.sender_id)
         )
 

@@ -13,7 +13,7 @@ from common.batches import batched
 from common.database.queries import fetch
 from common.database.transactions import execute_with_values
 from federation import permissions
-from federation.models import DomainRule, Follower, SentFollow, Severity
+from federation.models import Actor, DomainRule, Follower, SentFollow, Severity
 from federation.protocol import uris
 
 _BATCH_SIZE = 5000  # SQLite limits the values in a statement
@@ -64,6 +64,16 @@ def _read_rules(domains: Sequence[str]) -> list[tuple[Any, ...]]:
 
 def may_talk_to(*hosts: str) -> bool:
     return all(policy.may_talk for policy in get_policies(hosts).values())
+
+
+def find_barred_actors(actors: Collection[Actor]) -> set[int]:
+    """Returns the ids of the actors who have a host that the site may not talk to."""
+    host_policies = get_policies({host for actor in actors for host in actor.hosts})
+    return {
+        actor.id
+        for actor in actors
+        if not all(host_policies[host].may_talk for host in actor.hosts)
+    }
 
 
 def accepts_media(*hosts: str) -> bool:

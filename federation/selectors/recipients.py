@@ -12,9 +12,4 @@ def find_undeliverable(user_ids: Collection[int]) -> list[int]:
     A dead host is no reason, because a direct message is queued even for that.
     """
     actors = Actor.objects.filter(id__in=user_ids).defer("profile")
-    host_policies = policies.get_policies({host for actor in actors for host in actor.hosts})
-    return [
-        actor.id
-        for actor in actors
-        if not all(host_policies[host].may_talk for host in actor.hosts)
-    ]
+    return sorted(policies.find_barred_actors(actors))

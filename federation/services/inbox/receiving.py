@@ -67,14 +67,12 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
 def _find_signers(rows: Sequence[Incoming]) -> list[_Signer | None]:
     actors = find_all(Actor, "id = ANY(%(ids)s)", ids=[row.signer_id for row in rows])
     by_id = {actor.id: actor for actor in actors}
-    host_policies = policies.get_policies({host for actor in actors for host in actor.hosts})
+    barred_ids = policies.find_barred_actors(actors)
     later_ids = {
         id for (id,) in fetch("federation", _BEHIND_OTHERS_SQL, ids=[row.id for row in rows])
     }
     return [
-        _Signer(
-            actor, all(host_policies[host].may_talk for host in actor.hosts), row.id in later_ids
-        )
+        _Signer(actor, actor.id not in barred_ids, row.id in later_ids)
         if (actor := by_id.get(row.signer_id))
         else None
         for row in rows
