@@ -1,4 +1,4 @@
-"""What the site and another server each believe, in one form."""
+"""Reads the beliefs of the site and of another server into one form."""
 
 from html import unescape
 from typing import NamedTuple

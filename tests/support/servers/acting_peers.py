@@ -79,7 +79,7 @@ class Server:
             self.deliver(len(self.outbox))
             self.network.run()
 
-    # What its people do
+    # These methods act for the server's people.
 
     def follow(self, person: Person, uri: str) -> None:
         if (person.uri, uri) not in self.follows and not self._has_block(person.uri, uri):
@@ -156,7 +156,7 @@ class Server:
         self.outbox.append((person, activity))
         return activity
 
-    # What it does with the site's activities
+    # These methods apply the site's activities.
 
     def _receive(self, owner: Person | None, exchange: Exchange) -> None:
         activity, status = json.loads(exchange.body), 202
