@@ -10,7 +10,6 @@ _flag = mmap.mmap(-1, 1)
 
 
 def mark_stopping(stopping: bool = True) -> None:
-    """Sets the flag. It does not take a lock, so a signal handler may call it."""
     _flag[0] = stopping
 
 

@@ -1,6 +1,5 @@
 """The code that the commands of the workers and the relay share."""
 
-import signal
 import threading
 from concurrent.futures import FIRST_EXCEPTION, ThreadPoolExecutor, wait
 from typing import Any
@@ -13,6 +12,7 @@ from django.utils.module_loading import import_string
 from common.database.newer_databases import check_databases
 from common.observability import monitor
 from common.postgresql import deadlines
+from common.stop_signals import call_on_stop_signal
 from messaging import loop_health, periodic
 from messaging.broker import broker
 from messaging.worker import Worker
@@ -21,8 +21,7 @@ from messaging.worker import Worker
 def stop_on_signals() -> threading.Event:
     """Returns an event that SIGTERM and Ctrl-C set. The batch in progress is finished first."""
     stop = threading.Event()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(number, lambda *_: stop.set())
+    call_on_stop_signal(stop.set)
     return stop
 
 

@@ -130,7 +130,8 @@ def _started(
         process.send_signal(signal.SIGINT)
         assert process.wait(60) == 0, log.read_text()
         assert not responds(f"http://127.0.0.1:{port}/health")
-        assert "SIGKILL" not in log.read_text()
+        killings = [line for line in log.read_text().splitlines() if "SIGKILL" in line]
+        assert not killings, killings
 
 
 def has_ended(process: "subprocess.Popen[bytes]") -> bool:

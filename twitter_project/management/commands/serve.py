@@ -10,7 +10,6 @@ import time
 from collections.abc import Callable
 from functools import partial
 from multiprocessing.connection import wait
-from types import FrameType
 from typing import Any
 
 from django.conf import settings
@@ -32,6 +31,7 @@ from common.addresses import is_loopback
 from common.database.newer_databases import check_databases
 from common.observability import monitor
 from common.site.members_only import check_mark_at_start
+from common.stop_signals import STOP_SIGNALS, call_on_stop_signal
 from twitter_project import gc_tuning
 from upkeep import data_lock, embedded_database
 from upkeep.program import PROGRAM
@@ -39,9 +39,6 @@ from upkeep.program import PROGRAM
 _KILL_AFTER_SECONDS = 15  # how long a worker may take to finish its requests
 _WSGI = "twitter_project.wsgi.application"
 _ASGI_HANDLER = "twitter_project.server.asgi_handler.Handler"
-_STOP_SIGNALS = (signal.SIGTERM, signal.SIGINT)
-
-_SignalHandler = Callable[[int, FrameType | None], Any]
 
 
 class Command(BaseCommand):
@@ -204,15 +201,15 @@ def _should_seed(option: bool | None) -> bool:
 
 def _drain_before_stopping(seconds: float) -> None:
     """On SIGTERM or SIGINT, makes /ready respond with 503, and stops granian `seconds` later."""
-    for number in _STOP_SIGNALS:
-        stop = signal.getsignal(number)
-        assert callable(stop)
+    stop = signal.getsignal(signal.SIGTERM)
+    assert callable(stop)
 
-        def drain(number: int, frame: FrameType | None, stop: _SignalHandler = stop) -> None:
-            lifecycle.mark_stopping()
-            threading.Timer(seconds, stop, (number, frame)).start()
+    def drain() -> None:
+        lifecycle.mark_stopping()
+        time.sleep(seconds)
+        stop(signal.SIGTERM, None)
 
-        signal.signal(number, drain)
+    call_on_stop_signal(drain)
 
 
 def _block_stop_signals_in_forks() -> None:
@@ -222,8 +219,8 @@ def _block_stop_signals_in_forks() -> None:
     them.
     """
     os.register_at_fork(
-        before=lambda: signal.pthread_sigmask(signal.SIG_BLOCK, _STOP_SIGNALS),
-        after_in_parent=lambda: signal.pthread_sigmask(signal.SIG_UNBLOCK, _STOP_SIGNALS),
+        before=lambda: signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS),
+        after_in_parent=lambda: signal.pthread_sigmask(signal.SIG_UNBLOCK, STOP_SIGNALS),
     )
 
 
