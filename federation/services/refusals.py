@@ -1,8 +1,12 @@
 """Counts dropped activities by host and reason, for the admin and the metrics."""
 
+from collections.abc import Mapping
+
 from django.db import connections
 from django.utils import timezone
 
+from common.batches import batched
+from common.database.queries import fetch
 from common.database.transactions import alias, execute
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.models import Refusal
@@ -11,18 +15,27 @@ from federation.models import Refusal
 # only if the site could not use its key, which is how two servers usually fail to meet.
 _FETCH_REASONS = ("bad_actor", "failed", "fetch_refused", "wrong_media_type")
 _MAX_ROWS = 5000
+_BATCH_SIZE = 500
+_KNOWN_HOST_SQL = "SELECT 1 FROM federation_actor WHERE host = %(host)s LIMIT 1"
 _COUNT_SQL = """
-INSERT INTO federation_refusal (host, reason, count, last_at)
-VALUES (COALESCE((SELECT host FROM federation_actor WHERE host = %s LIMIT 1), %s), %s, 1, %s)
+INSERT INTO federation_refusal (host, reason, count, last_at) VALUES {rows}
 ON CONFLICT (host, reason)
-DO UPDATE SET count = federation_refusal.count + 1, last_at = excluded.last_at
+DO UPDATE SET count = federation_refusal.count + excluded.count, last_at = excluded.last_at
 """
 
 
 def count(host: str, reason: str) -> None:
+    """Counts an activity from the host that the site has dropped."""
     FEDERATION_ACTIVITIES.labels(reason).inc()
-    now = connections[alias("federation")].ops.adapt_datetimefield_value(timezone.now())
-    names_stranger = (
+    is_named = fetch("federation", _KNOWN_HOST_SQL, host=host) or (
         reason in _FETCH_REASONS and Refusal.objects.all()[:_MAX_ROWS].count() < _MAX_ROWS
     )
-    execute("federation", _COUNT_SQL, [host, host if names_stranger else "", reason, now])
+    add_counts({host if is_named else "": 1}, reason)
+
+
+def add_counts(counts_by_host: Mapping[str, int], reason: str) -> None:
+    now = connections[alias("federation")].ops.adapt_datetimefield_value(timezone.now())
+    for hosts in batched(sorted(counts_by_host), _BATCH_SIZE):
+        statement = _COUNT_SQL.format(rows=", ".join(["(%s, %s, %s, %s)"] * len(hosts)))
+        values = [value for host in hosts for value in (host, reason, counts_by_host[host], now)]
+        execute("federation", statement, values)

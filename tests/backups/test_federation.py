@@ -30,6 +30,7 @@ KEYS = "SELECT user_id, private_pem FROM federation_key"
 FOLLOWERS = "SELECT user_id, actor_id, follow_uri FROM federation_follower WHERE is_accepted"
 AVATARS = "SELECT stored_avatar_url FROM federation_actor WHERE stored_avatar_url <> ''"
 POSTS = "SELECT id, uri, media FROM tweets_tweet WHERE media <> ''"
+WAITING = "SELECT inbox, kind, waits_for FROM federation_delivery WHERE waits_for <> ''"
 # At this moment the databases are in place, and nothing has been migrated or rebuilt.
 AFTER_COMMIT = ("os.rename", ".restoring/files")
 
@@ -38,7 +39,10 @@ AFTER_COMMIT = ("os.rename", ".restoring/files")
 def original(
     tmp_path_factory: pytest.TempPathFactory, empty_data: Path, peer_authority: Authority
 ) -> Installation:
-    """A stopped site on which dora, who has an avatar, follows alice and has sent her an image."""
+    """A stopped site on which dora, who has an avatar, follows alice and has sent her an image.
+
+    Erik follows alice, too. His `Accept` is set aside, because his inbox fails.
+    """
     site = Installation(tmp_path_factory.mktemp("original"), **OPEN)
     variables = OPEN | {"OUTGOING_ALLOW": "127.0.0.21/32", "SSL_CERT_FILE": peer_authority.file}
     with (
@@ -54,13 +58,22 @@ def original(
         dora = Person(peer, "dora", icon=image)
         alice_uri = f"{SITE_URL}/ap/users/{alice_id}"
         note = dora.note(mentions=[alice_uri], attachment=image)
-        for activity in (dora.activity("Follow", alice_uri), dora.activity("Create", note)):
-            body = json.dumps(activity).encode()
-            headers = dora.sign(f"{SITE_URL}/ap/inbox", body) | {"content-type": ACTIVITY_JSON}
-            del headers["host"]
-            client.post("/ap/inbox", content=body, headers=headers).raise_for_status()
+        send(client, dora, "Follow", alice_uri)
+        send(client, dora, "Create", note)
         wait_until(lambda: peer.activities and site.query(AVATARS) and site.query(POSTS))
+
+        peer.routes["/failing"] = respond(503, b"", {"Retry-After": "3600"})
+        erik = Person(peer, "erik", inbox=f"{peer.url}/failing", endpoints={})
+        send(client, erik, "Follow", alice_uri)
+        wait_until(lambda: site.query(WAITING))
     return site
+
+
+def send(client: httpx.Client, person: Person, kind: str, target: object) -> None:
+    body = json.dumps(person.activity(kind, target)).encode()
+    headers = person.sign(f"{SITE_URL}/ap/inbox", body) | {"content-type": ACTIVITY_JSON}
+    del headers["host"]
+    client.post("/ap/inbox", content=body, headers=headers).raise_for_status()
 
 
 @pytest.fixture(scope="module")
@@ -85,9 +98,10 @@ def test_a_copy_is_paused_from_its_first_moment_until_it_resumes(original, backu
     assert site.query(KEYS) == original.query(KEYS) != set()
     assert site.query(FOLLOWERS) == original.query(FOLLOWERS) != set()
     assert site.query(POSTS) == original.query(POSTS)
+    assert site.query(WAITING) == original.query(WAITING) != set()
     assert site.list_files() == original.list_files() != {}
 
-    assert "1 remote profile" in site.succeed("resume_federation")
+    assert "2 remote profiles" in site.succeed("resume_federation")
     assert site.query(IS_PAUSED) == {(False,)}
 
 
@@ -120,6 +134,7 @@ def test_a_database_of_its_own_on_postgresql_is_paused(
 
         assert postgresql.query(url, KEYS) == original.query(KEYS)
         assert postgresql.query(url, FOLLOWERS) == original.query(FOLLOWERS)
+        assert postgresql.query(url, WAITING) == original.query(WAITING)
         assert postgresql.query(empty_postgresql, POSTS) == original.query(POSTS)
         assert site.list_files() == original.list_files()
         assert site.succeed("audit", "--wait=0").splitlines()[-1] == "no differences"

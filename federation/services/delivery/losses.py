@@ -4,13 +4,10 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import partial
 
-from django.db import connections
-from django.utils import timezone
-
-from common.batches import batched
-from common.database.transactions import alias, execute, on_commit
+from common.database.transactions import on_commit
 from federation.models import Delivery, FailedAttempt
 from federation.protocol import uris
+from federation.services import refusals
 
 MAX_ATTEMPTS_PER_HOST = 20
 # The reasons for dropping a delivery, as the admin explains them.
@@ -21,26 +18,12 @@ REASONS = {
     "out_refused": "The inbox refused it.",
     "out_skipped": "We did not send it, because it was deleted or had no reader there any more.",
 }
-_BATCH_SIZE = 500
-_COUNT_SQL = """
-INSERT INTO federation_refusal (host, reason, count, last_at) VALUES {rows}
-ON CONFLICT (host, reason)
-DO UPDATE SET count = federation_refusal.count + excluded.count, last_at = excluded.last_at
-"""
 
 
 def count(deliveries: Iterable[Delivery], reason: str) -> None:
     """Counts dropped deliveries by host, once the caller's transaction has released its lanes."""
     if counts := Counter(uris.host_of_stored(row.inbox) for row in deliveries):
-        on_commit("federation", partial(_write_counts, counts, reason))
-
-
-def _write_counts(counts: Counter[str], reason: str) -> None:
-    now = connections[alias("federation")].ops.adapt_datetimefield_value(timezone.now())
-    for batch in batched(sorted(counts), _BATCH_SIZE):
-        statement = _COUNT_SQL.format(rows=", ".join(["(%s, %s, %s, %s)"] * len(batch)))
-        values = [value for host in batch for value in (host, reason, counts[host], now)]
-        execute("federation", statement, values)
+        on_commit("federation", partial(refusals.add_counts, counts, reason))
 
 
 def record_attempt(delivery: Delivery, error: str, outcome: FailedAttempt.Outcome) -> None:

@@ -58,7 +58,7 @@ def publish_entries(new_entries: Mapping[int, NewEntry]) -> None:
         if entry.sender_id in followed_ids or not remote_ids.isdisjoint(entry.concerned_ids)
     }
     # The reply to a member's comment in a community's thread names nobody remote.
-    parent_ids = _find_addressed(entry.parent_id for entry in new_entries.values())
+    parent_ids = _select_ids(_ADDRESSED_SQL, (entry.parent_id for entry in new_entries.values()))
     candidate_ids = [
         id for id, entry in new_entries.items() if id in ids or entry.parent_id in parent_ids
     ]
@@ -85,13 +85,12 @@ def _broadcast_of(entry: SharedEntry) -> Broadcast:
 
 
 def _find_remote(user_ids: Iterable[int]) -> set[int]:
-    ids = list(set(user_ids))
-    return {id for (id,) in fetch("federation", _REMOTE_SQL, ids=ids)} if ids else set()
+    return _select_ids(_REMOTE_SQL, user_ids)
 
 
-def _find_addressed(tweet_ids: Iterable[int]) -> set[int]:
-    ids = list(set(tweet_ids) - {0})
-    return {id for (id,) in fetch("federation", _ADDRESSED_SQL, ids=ids)} if ids else set()
+def _select_ids(statement: str, candidate_ids: Iterable[int]) -> set[int]:
+    ids = list(set(candidate_ids) - {0})
+    return {id for (id,) in fetch("federation", statement, ids=ids)} if ids else set()
 
 
 def _add_addressees(entry: SharedEntry) -> None:

@@ -14,20 +14,22 @@ from federation.services.delivery import holders, hosts, keeping, losses
 
 log = logging.getLogger(__name__)
 
+SENT = "sent"
+
 _MAX_401_RETRIES = 2  # a host that could not fetch our key responds with 401
 # A 500 may concern only one activity. After this many retries, the others get their turn.
 _MAX_500_RETRIES = 4
 
 
 def record(delivery: Delivery, host: str, future: Future[client.Response]) -> str:
-    """Pauses what fails. Returns `sent`, or an outcome of `FailedAttempt`."""
+    """Pauses what fails. Returns `SENT`, or an outcome of `FailedAttempt`."""
     if exception := future.exception():
         error, outcome = str(exception), FailedAttempt.Outcome.RETRIED
         hosts.record_failure(host, error)
     elif 200 <= (response := future.result()).status < 300:
         if delivery.refused_inboxes:
             holders.replace(delivery.sender_id, delivery.refused_inboxes.split(), delivery.inbox)
-        return "sent"
+        return SENT
     elif _is_final(delivery, host, response.status):
         log.info("%s refused an activity with status %s", host, response.status)
         error, outcome = f"status {response.status}", keeping.save(delivery, response.status)

@@ -11,7 +11,7 @@ from django.utils import timezone
 from common.batches import batched
 from common.observability.metrics import FEDERATION_DELIVERIES
 from common.outgoing import client as outgoing
-from federation.models import DURABLE_KINDS, Delivery, Host, Job, Lane, Wait
+from federation.models import DURABLE_KINDS, Delivery, FailedAttempt, Host, Job, Lane, Wait
 from federation.protocol import signatures, uris
 from federation.selectors import inboxes, policies
 from federation.services import keys, lanes
@@ -117,12 +117,12 @@ class Sender:
         if not done:
             return
         results = {request.delivery.id: responses.record(*request) for request in done}
-        _delete([id for id, result in results.items() if result in ("sent", "refused")])
+        sent = [delivery for delivery, *_ in done if results[delivery.id] == responses.SENT]
+        refused_ids = [id for id in results if results[id] == FailedAttempt.Outcome.REFUSED]
+        _delete([delivery.id for delivery in sent] + refused_ids)
         for result, count in Counter(results.values()).items():
             FEDERATION_DELIVERIES.labels(result).inc(count)
-        hosts.record_success(
-            {request.delivery.inbox for request in done if results[request.delivery.id] == "sent"}
-        )
+        hosts.record_success({delivery.inbox for delivery in sent})
         for request in done:
             del self._requests[request.delivery.lane_id]
 

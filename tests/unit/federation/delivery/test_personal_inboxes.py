@@ -73,6 +73,23 @@ def test_a_failing_inbox_delays_nobody_else_and_keeps_its_order(
     assert (FailingInbox.objects.count(), Lane.objects.count()) == (0, 0)
 
 
+def test_a_waiting_post_is_dropped_if_its_author_is_suspended_meanwhile(
+    server, alice, xia, yuki, post
+):
+    server.failures[xia.document["inbox"]] = 503
+    post()
+    server.settle()
+    assert Delivery.objects.exclude(waits_for="").exists()
+
+    accounts.suspend(user_id=alice.id)
+    server.settle()
+    server.failures.clear()
+    wait(server)
+
+    assert "Create" not in server.take_types()
+    assert not Delivery.objects.exists()
+
+
 def test_an_inbox_that_keeps_failing_never_pauses_its_host(server, xia, yuki, post):
     server.failures[xia.document["inbox"]] = 503
     post()
