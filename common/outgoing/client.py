@@ -270,6 +270,10 @@ class Client:
         except (aiohttp.ClientError, HttpProcessingError, OSError) as error:
             if isinstance(error.__cause__, _Denied):
                 raise Refused("its address or port is not public") from None
+            if isinstance(error, aiohttp.ClientConnectorDNSError):
+                raise Failed("its name could not be resolved") from None
+            if isinstance(error, aiohttp.ClientConnectorError):
+                raise Failed("it accepts no connection") from None
             raise Failed(type(error).__name__) from None
 
     async def _post(self, url: str, body: bytes, headers: Mapping[str, str]) -> Response:

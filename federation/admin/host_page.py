@@ -12,7 +12,16 @@ from django.utils.safestring import SafeString
 
 from common.admin import format_admin_time
 from federation import errors
-from federation.models import Actor, FailedAttempt, FailingInbox, Host, Refusal, Wait
+from federation.models import (
+    Actor,
+    Delivery,
+    FailedAttempt,
+    FailingInbox,
+    Host,
+    Lane,
+    Refusal,
+    Wait,
+)
 from federation.selectors import policies
 from federation.services.delivery import losses, waiting
 
@@ -57,10 +66,14 @@ def render_page(request: HttpRequest, name: str) -> HttpResponse:
     ]
     outsiders = Actor.objects.filter(host=name, inbox_host__gt="")
     inbox_hosts = outsiders.values_list("inbox_host", flat=True).order_by("inbox_host").distinct()
+    lane_ids = Lane.objects.filter(host=name).values("id")
+    paused_until = host.paused_until if host and host.failing_since else None
     context = {
         **admin.site.each_context(request),
         "title": name,
         "state": format_state(host) if host else "Nothing was sent to it yet",
+        "paused_until": format_admin_time(paused_until) if paused_until else "",
+        "num_deliveries": Delivery.objects.filter(lane_id__in=lane_ids).count(),
         "may_talk": policies.may_talk_to(name),
         "inbox_hosts": [*map(render_link, inbox_hosts[:_MAX_INBOXES])],
         "tables": tables,

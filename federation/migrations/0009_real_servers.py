@@ -17,7 +17,7 @@ class Migration(migrations.Migration):
                 ('inbox', models.TextField()),
                 ('kind', models.CharField(choices=[('create', 'Create'), ('update', 'Update'), ('delete', 'Delete'), ('announce', 'Announce'), ('undo_announce', 'Undo Announce'), ('update_actor', 'Update Actor'), ('delete_actor', 'Delete Actor'), ('accept', 'Accept'), ('reject', 'Reject'), ('block', 'Block'), ('undo_block', 'Undo Block'), ('follow', 'Follow'), ('undo_follow', 'Undo Follow'), ('like', 'Like'), ('undo_like', 'Undo Like'), ('flag', 'Flag')], max_length=13)),
                 ('error', models.TextField()),
-                ('outcome', models.CharField(choices=[('retried', 'Will be tried again'), ('moved', "Sent to another person's inbox"), ('kept', 'Kept, and tried once a day'), ('refused', 'Dropped')], max_length=7)),
+                ('outcome', models.CharField(choices=[('retried', 'Queued for another try'), ('moved', "Sent to another person's inbox"), ('kept', 'Kept, and tried once a day'), ('refused', 'Dropped')], max_length=7)),
                 ('at', models.DateTimeField(db_index=True, default=django.utils.timezone.now)),
             ],
         ),

@@ -53,7 +53,7 @@ class FailedAttempt(models.Model):
     """One of the latest deliveries that a host did not take. It names neither sender nor post."""
 
     class Outcome(models.TextChoices):
-        RETRIED = "retried", "Will be tried again"
+        RETRIED = "retried", "Queued for another try"
         MOVED = "moved", "Sent to another person's inbox"
         SET_ASIDE = "kept", "Kept, and tried once a day"
         REFUSED = "refused", "Dropped"

@@ -82,18 +82,25 @@ def apply_response(actor: Actor, response: Activity) -> None:
     if row is None or response.follow_id not in (0, row.id):
         raise Dropped("unknown_object")
     if response.type == "Reject":
-        end(actor, user_id)
+        end(actor, user_id, confirms=row.is_accepted)
     elif not row.is_accepted:
         remote_people.set_relation("follower", user_id=actor.id, target_id=user_id)
         actor.followers.filter(id=row.id).update(is_accepted=True)
         sync({(user_id, actor.id)})
 
 
-def end(actor: Actor, user_id: int) -> None:
-    """Ends a follow or a request for its remote side. The row goes last, in case of a crash."""
+def end(actor: Actor, user_id: int, *, confirms: bool = False) -> None:
+    """Ends a follow or a request for its remote side. The row goes last, in case of a crash.
+
+    With `confirms` it sends an `Undo`, so that the other server needs no short block (`endings`).
+    """
     if row := actor.followers.filter(user_id=user_id).first():
         _end_in_accounts(actor, user_id)
-        row.delete()
+        with atomic("federation"):
+            if SentFollow.objects.filter(id=row.id).delete()[0] and confirms:
+                queueing.queue_for_actor(
+                    actor, Kind.UNDO_FOLLOW, sender_id=user_id, subject_id=row.id
+                )
         sync({(user_id, actor.id)})
 
 

@@ -49,6 +49,18 @@ def test_the_page_shows_refusals_and_drops_without_any_text(
         assert path in moderator.get(f"/admin/federation/{list_name}/").text
 
 
+@pytest.mark.usefixtures("followed")
+def test_the_page_says_how_much_waits_for_a_paused_host(fediverse, peer, post, moderator, path):
+    peer.routes["/inbox"] = respond(503)
+    post()
+    fediverse.run()
+
+    page = moderator.get(path).text
+
+    assert "wait to be sent: 1." in page
+    assert "Sending is paused until" in page
+
+
 def test_a_host_that_has_only_sent_something_has_a_page(fediverse, dora, moderator, path):
     assert moderator.get(path).status_code == 404
 

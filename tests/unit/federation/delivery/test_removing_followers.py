@@ -83,6 +83,15 @@ def test_the_reject_that_a_short_block_causes_does_not_end_the_new_follow(server
     assert server.accepted == {(user_uri(alice.id), xia.uri)}
 
 
+def test_a_removed_member_confirms_the_reject(server, alice, xia):
+    server.remove_follower(xia, user_uri(alice.id))
+    server.settle()
+
+    [undo] = server.peer.take()
+    assert (undo["type"], undo["object"]["type"]) == ("Undo", "Follow")
+    assert wait(server) == []
+
+
 def test_the_follow_ends_if_the_new_one_is_rejected(server, alice, xia, pair):
     wait(server)
 
