@@ -196,6 +196,17 @@ def test_a_post_does_not_wait_for_the_body(client: Client, site: Site) -> None:
     assert post(client, site.url).status == 201
 
 
+def test_a_site_that_is_down_fails_in_plain_words(tmp_path: Path) -> None:
+    with Site(Authority(tmp_path)) as site:
+        pass
+
+    with (
+        closing(Client(may_connect=site.is_at)) as client,
+        pytest.raises(Failed, match=r"^it accepts no connection$"),
+    ):
+        post(client, site.url)
+
+
 def test_an_unknown_certificate_fails_without_naming_the_url(tmp_path: Path) -> None:
     with (
         Site(Authority(tmp_path)) as site,
