@@ -34,6 +34,10 @@ class UserQuerySet(models.QuerySet["User"]):
         """Excludes people on other servers."""
         return self.filter(handle=None)
 
+    def members(self) -> "UserQuerySet":
+        """Selects the local users who may use the site: they are not suspended, nor have left."""
+        return self.active().local().filter(left_at=None)
+
     def with_handles(self, handles: Collection[str]) -> "UserQuerySet":
         """Matches remote people, ignoring case."""
         return self.alias(lower_handle=Lower("handle")).filter(

@@ -147,6 +147,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     invitation = models.TextField(blank=True, default="", db_default="")
     # when staff suspended the account; null while it is active
     suspended_at = models.DateTimeField(null=True, blank=True)
+    # when a moderator marked the member as left, which ends their access and hides nothing
+    left_at = models.DateTimeField(null=True, blank=True)
     # true if a `Restriction` keeps the account out of search, trends and public lists
     limited = models.BooleanField(default=False, db_default=False)
     # incremented to end all sessions: a token that carries a lower epoch is invalid
@@ -260,6 +262,10 @@ class User(AbstractBaseUser, PermissionsMixin):
     @property
     def is_remote(self) -> bool:
         return self.handle is not None
+
+    @property
+    def has_left(self) -> bool:
+        return self.left_at is not None
 
     @property
     def has_decided_on_sharing(self) -> bool:
