@@ -12,7 +12,7 @@ class Session(models.Model):
     expires_at = models.DateTimeField()
     # Unused. Dropping the column would break version 0.5.0, which still selects it.
     refreshing_until = models.DateTimeField(null=True)
-    # The refresh token expires 14 days after this time.
+    # The refresh token expires `SESSION_DAYS` after this time.
     refreshed_at = models.DateTimeField(db_index=True)
 
     def __str__(self) -> str:

@@ -95,9 +95,11 @@ def find_session(text: str) -> str | None:
 
 
 def latest_refresh_expiry() -> datetime:
-    """Returns when all refresh tokens issued so far will have expired, allowing for clock skew."""
-    lifetime: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
-    return timezone.now() + lifetime + _EXPIRY_MARGIN
+    """Returns when all refresh tokens issued so far will have expired, allowing for clock skew.
+
+    It ignores `SESSION_DAYS`, because a token may have been issued while that was higher.
+    """
+    return timezone.now() + timedelta(days=settings.MAX_SESSION_DAYS) + _EXPIRY_MARGIN
 
 
 def invalid_token_error() -> Unauthenticated:

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.conf import settings
 from django.core.validators import EmailValidator
 from rest_framework import serializers
 
@@ -173,7 +174,9 @@ class SuspensionAnswer(serializers.Serializer[Any]):
 
 class TokensAnswer(serializers.Serializer[Any]):
     token = serializers.CharField(help_text="a bearer token, valid for 15 minutes")
-    refresh = serializers.CharField(help_text="gets a new pair of tokens; valid for 14 days")
+    refresh = serializers.CharField(
+        help_text=f"gets a new pair of tokens; valid for {settings.SESSION_DAYS} days"
+    )
 
 
 class SessionAnswer(TokensAnswer):

@@ -23,6 +23,7 @@ data:
   FEDERATION: "off" # see docs/operations/federation.md
   FEDERATION_MEDIA_GB: "5"
   TWEET_LENGTH: "280"
+  SESSION_DAYS: "14"
   NUM_PROXIES: "1"
   MONITOR_LISTEN: 0.0.0.0:9100
   # See docs/operations/single-sign-on.md. Add OIDC_CLIENT_SECRET to the Secret.

@@ -34,7 +34,7 @@ _DOMAIN_PATTERN = re.compile(rf"localhost|(?=.{{,253}}$)({_LABEL}\.)+(?=[a-z]){_
 # If these variables are set in the shell, `init` uses them. They are copied to `.env`, so that the
 # systemd service uses the same values.
 _PATH_VARIABLES = ("DATA_DIR", "MEDIA_DIR", "BACKUP_DIR", "TLS_CA_FILE")
-_INHERITED_VARIABLES = re.compile(r"PORT|S3_\w+|OIDC_\w+|PASSWORD_LOGIN")
+_INHERITED_VARIABLES = re.compile(r"PORT|S3_\w+|OIDC_\w+|PASSWORD_LOGIN|SESSION_DAYS")
 
 
 def ask(questions: Questions) -> dict[str, str]:
@@ -106,10 +106,11 @@ def find_federation(questions: Questions) -> str | None:
 
 
 def _ask_for_audience(questions: Questions, domain: str) -> dict[str, str]:
-    """Returns MEMBERS_ONLY, FEDERATION or neither. Federation is final, so it is not suggested."""
+    """Returns the variables for who reads the site. Federation is final, so it is not suggested."""
     mode = find_federation(questions)
     if mode in (None, "off") and _ask_members_only(questions):
-        return {"MEMBERS_ONLY": "on"}
+        # Some members of a club come only once a month.
+        return {"MEMBERS_ONLY": "on", "SESSION_DAYS": "90"}
     if mode is None and domain != "localhost" and not _is_script(questions):
         question = (
             "May people on other servers, such as Mastodon, follow your users? The domain can then "

@@ -3,6 +3,8 @@
 from datetime import timedelta
 from typing import Any
 
+from environs import validate
+
 from .environment import env
 
 AUTH_USER_MODEL = "accounts.User"
@@ -20,13 +22,18 @@ PRIVACY: bool = env.bool("PRIVACY", True)
 # False refuses new second factors. No upgrade needs it any more, but the variable is released.
 SECOND_FACTOR: bool = env.bool("SECOND_FACTOR", True)
 
+# A session ends after this many days without a visit. Never lower the maximum: it is also how long
+# a log-out is remembered.
+MAX_SESSION_DAYS = 180
+SESSION_DAYS: int = env.int("SESSION_DAYS", 14, validate=validate.Range(14, MAX_SESSION_DAYS))
+
 # The largest difference between a machine's clock and a server's that `doctor` accepts. Two
 # machines may then differ by twice as much.
 CLOCK_SKEW_SECONDS = 1.0
 SIMPLE_JWT: dict[str, Any] = {
     "ALGORITHM": "EdDSA",
     "ACCESS_TOKEN_LIFETIME": timedelta(minutes=15),
-    "REFRESH_TOKEN_LIFETIME": timedelta(days=14),
+    "REFRESH_TOKEN_LIFETIME": timedelta(days=SESSION_DAYS),
     "LEEWAY": timedelta(seconds=2 * CLOCK_SKEW_SECONDS),
     "UPDATE_LAST_LOGIN": False,
 }

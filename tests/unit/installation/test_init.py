@@ -60,6 +60,11 @@ def test_a_script_asks_for_a_members_only_site_by_the_flag_or_the_variable() -> 
     assert variables.ask(given(MEMBERS_ONLY="true"))["MEMBERS_ONLY"] == "on"
 
 
+def test_members_stay_logged_in_for_90_days_unless_the_shell_says_otherwise() -> None:
+    assert variables.ask(given(members_only=True))["SESSION_DAYS"] == "90"
+    assert variables.ask(given(members_only=True, SESSION_DAYS="30"))["SESSION_DAYS"] == "30"
+
+
 @pytest.mark.parametrize(("typed", "value"), [("\n", "on"), ("all\nEveryone\n\n", None)])
 def test_a_terminal_suggests_members(
     typed: str, value: str | None, monkeypatch: pytest.MonkeyPatch

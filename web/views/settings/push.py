@@ -73,6 +73,7 @@ def push_settings(request: Request) -> HttpResponse:
         is_offered=settings.PUSH,
         mail=_find_mail_setting(),
         is_on=subscription is not None,
+        push_days=settings.SESSION_DAYS - 1,  # a subscription ends a day before its session
         choices=_CHOICES,
         chosen=chosen_names,
         key=notifications.get_push_key()["public_key"] if settings.PUSH else "",
