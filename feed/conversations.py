@@ -65,13 +65,14 @@ def fill_conversations(
     cursor: Cursor,
     limit: int,
     member_ids: Collection[int] = (),
+    keeps_all_replies: bool = False,
 ) -> ConversationsPage:
     """Fills a page with conversations. `read` works as in `fill_page`.
 
     Replies to users whom the viewer does not follow are normally left out. For a list's feed,
-    replies to its `member_ids` are kept.
+    replies to its `member_ids` are kept. `keeps_all_replies` keeps those to any visible tweet.
     """
-    page = _Page(viewer_id, cursor.shown_ids, limit, member_ids)
+    page = _Page(viewer_id, cursor.shown_ids, limit, None if keeps_all_replies else member_ids)
     before_id: int | None = cursor.before_id
     count = 0
     read_size = limit + limit // 2  # usually enough for one round
@@ -99,10 +100,14 @@ class _Page:
     """Collects the tweets of a page."""
 
     def __init__(
-        self, viewer_id: int, shown_ids: Collection[int], limit: int, member_ids: Collection[int]
+        self,
+        viewer_id: int,
+        shown_ids: Collection[int],
+        limit: int,
+        member_ids: Collection[int] | None,
     ) -> None:
         self._viewer_id = viewer_id
-        self._member_ids = set(member_ids)
+        self._member_ids = None if member_ids is None else set(member_ids)  # None is everybody
         self._shown_ids = set(shown_ids)
         self._limit = limit
         # By entry id. None means that the tweet is hidden or deleted.
@@ -143,7 +148,11 @@ class _Page:
 
     def _is_unrelated_reply(self, tweet: HydratedTweet) -> bool:
         reply, parent = find_reply(tweet), self._find_parent(tweet)
-        if reply and parent and reply.parent_user_id in self._member_ids:
+        if (
+            reply
+            and parent
+            and (self._member_ids is None or reply.parent_user_id in self._member_ids)
+        ):
             return False
         return is_unrelated_reply(tweet, parent, viewer_id=self._viewer_id)
 

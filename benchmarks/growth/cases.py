@@ -23,7 +23,9 @@ _EXEMPT_ROUTES = {("GET", "live"), ("GET", "live/events"), ("GET", "static/<path
 class Case:
     """A request to measure. Its person, path and body may contain `$name` placeholders."""
 
-    client: str = "api"  # "api" or "page"; a path below /api/ uses an app's token
+    # "api" or "page"; a path below /api/ uses an app's token. With the prefix "club-", the site is
+    # for members only during the request.
+    client: str = "api"
     person: str
     method: str = "GET"
     path: str

@@ -16,7 +16,7 @@ from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.core.management import call_command
 from django.db import connection
-from django.test import Client
+from django.test import Client, override_settings
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
@@ -243,7 +243,11 @@ def _prepare(case: Case, names: _Placeholders) -> Callable[[], None]:
         return partial(single_sign_on.visit, person, path, body)
     uses_app_token = path.startswith(("/api/", "/oauth/userinfo"))
     sign_in = (
-        _browser_client if case.client == "page" else _app_client if uses_app_token else _api_client
+        _browser_client
+        if case.client.endswith("page")
+        else _app_client
+        if uses_app_token
+        else _api_client
     )
     if person == remote.PERSON:
         request = remote.prepare_request(names["actor"], case.method, path, body)
@@ -253,7 +257,8 @@ def _prepare(case: Case, names: _Placeholders) -> Callable[[], None]:
         request = partial(sign_in(person).generic, case.method, path, body, "application/json")
 
     def send() -> None:
-        response = request()
+        with override_settings(MEMBERS_ONLY=case.client.startswith("club")):
+            response = request()
         if response.status_code >= 400:
             _error_responses[str(case)] = f"{response.status_code} {response.content[:200]!r}"
         elif case.capture:

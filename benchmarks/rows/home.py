@@ -6,12 +6,14 @@ from typing import cast
 from django.http import HttpResponse
 from django.test import RequestFactory
 
+from accounts import members_only_mark
 from accounts.models import User
 from benchmarks.datasets import token
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import Response, bearer, expect_bodies, request
 from benchmarks.rows.feed import PAGE_SIZE, READER_COUNT
-from benchmarks.samples import CheckFailed, Measure
+from benchmarks.samples import CheckFailed, Measure, Sample
+from benchmarks.server_pids import POSTGRES, REDIS
 from benchmarks.testbed import Testbed
 from common.live import presence
 from operations.responses import SessionResponse
@@ -71,6 +73,32 @@ def prepare_conversations(testbed: Testbed) -> Comparison:
     )
 
 
+def prepare_everybody(testbed: Testbed) -> Comparison:
+    readers = testbed.social_graph.readers(READER_COUNT)
+    testbed.defer(testbed.social_graph.make_replies())
+    testbed.defer(members_only_mark.clear)
+    base_url, process = testbed.web({"MEMBERS_ONLY": "on"}, threads=4)
+    connection = testbed.connect(base_url)
+
+    def timed(tab: str) -> Measure:
+        def check(response: Response) -> None:
+            is_full = response.body.count(b'data-id="') >= PAGE_SIZE
+            if not is_full or f'data-tab="{tab}"'.encode() not in response.body:
+                raise CheckFailed(f"unexpected page with status {response.status}")
+
+        def measure() -> Sample:
+            watch = testbed.start_stopwatch(POSTGRES, REDIS)
+            for page in requests:
+                check(connection.fetch(page))
+            return watch.stop_for_cpu(len(requests))
+
+        path = f"/home?tab={tab}"
+        requests = [request("GET", path, headers={"Cookie": cookies_of(user)}) for user in readers]
+        return measure
+
+    return Comparison(ours=timed("everybody"), baseline=timed("following"), pid=process.pid)
+
+
 def cookies_of(user: User) -> str:
     """Returns the cookies of a browser that comes from another page with live updates."""
     response = HttpResponse()
@@ -91,6 +119,17 @@ ROWS = [
         gate=3.0,
         goal=2.0,
         prepare=prepare,
+        rounds=15,
+    ),
+    Row(
+        name="everybody",
+        quantity="CPU of Home's tab Everybody, on a members-only site",
+        baseline="the tab Following",
+        unit="ms",
+        criterion=Criterion.MAX_RATIO,
+        gate=1.5,
+        goal=1.2,
+        prepare=prepare_everybody,
         rounds=15,
     ),
     Row(

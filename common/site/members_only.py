@@ -13,7 +13,7 @@ from django.core.management.base import CommandError
 from django.db import connections
 from django.utils.module_loading import import_string
 
-from common.errors import OUTAGES, Unavailable
+from common.errors import OUTAGES, NotFound, Unavailable
 
 log = logging.getLogger(__name__)
 
@@ -42,3 +42,9 @@ def _check_mark() -> None:
     global _is_mark_checked
     import_string(settings.MEMBERS_ONLY_MARK_CHECK)()
     _is_mark_checked = True
+
+
+def require_members_only() -> None:
+    """Raises `NotFound` on a public site, which lacks the features for a club."""
+    if not settings.MEMBERS_ONLY:
+        raise NotFound("only a members-only site has this")

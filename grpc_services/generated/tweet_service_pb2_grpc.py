@@ -56,6 +56,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetAuthorTweetsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetAuthorTweetsRes.FromString,
                 _registered_method=True)
+        self.GetPublicEntries = channel.unary_unary(
+                '/tweet_service.Tweet/GetPublicEntries',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetPublicEntriesReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetPublicEntriesRes.FromString,
+                _registered_method=True)
         self.ListTweets = channel.unary_unary(
                 '/tweet_service.Tweet/ListTweets',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.ListTweetsReq.SerializeToString,
@@ -233,6 +238,14 @@ class TweetServicer:
     def GetAuthorTweets(self, request, context):
         """Returns the entries of authors and hashtags, newest first, to build timelines. Omits imported
         tweets. Takes at most 1,000 authors and a limit of 1,000.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetPublicEntries(self, request, context):
+        """Returns the local public tweets and replies, newest first, without reposts and imported
+        tweets; limit is 1,000 at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -468,6 +481,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.GetAuthorTweets,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetAuthorTweetsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetAuthorTweetsRes.SerializeToString,
+            ),
+            'GetPublicEntries': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetPublicEntries,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetPublicEntriesReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetPublicEntriesRes.SerializeToString,
             ),
             'ListTweets': grpc.unary_unary_rpc_method_handler(
                     servicer.ListTweets,
@@ -724,6 +742,33 @@ class Tweet:
             '/tweet_service.Tweet/GetAuthorTweets',
             grpc__services_dot_generated_dot_tweet__service__pb2.GetAuthorTweetsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.GetAuthorTweetsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetPublicEntries(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/GetPublicEntries',
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetPublicEntriesReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.GetPublicEntriesRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -48,6 +48,10 @@ class TweetStub:
     """Returns the entries of authors and hashtags, newest first, to build timelines. Omits imported
     tweets. Takes at most 1,000 authors and a limit of 1,000.
     """
+    GetPublicEntries: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetPublicEntriesReq, _tweet_service_pb2.GetPublicEntriesRes]
+    """Returns the local public tweets and replies, newest first, without reposts and imported
+    tweets; limit is 1,000 at most.
+    """
     ListTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]
     """Returns all tweets in order of id, without reposts; limit is 5,000 at most."""
     FindThreadMutes: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindThreadMutesReq, _tweet_service_pb2.FindThreadMutesRes]
@@ -134,6 +138,10 @@ class TweetAsyncStub(TweetStub):
     GetAuthorTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]  # type: ignore[assignment]
     """Returns the entries of authors and hashtags, newest first, to build timelines. Omits imported
     tweets. Takes at most 1,000 authors and a limit of 1,000.
+    """
+    GetPublicEntries: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetPublicEntriesReq, _tweet_service_pb2.GetPublicEntriesRes]  # type: ignore[assignment]
+    """Returns the local public tweets and replies, newest first, without reposts and imported
+    tweets; limit is 1,000 at most.
     """
     ListTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]  # type: ignore[assignment]
     """Returns all tweets in order of id, without reposts; limit is 5,000 at most."""
@@ -242,6 +250,16 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
     ) -> _typing.Union[_tweet_service_pb2.GetAuthorTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetAuthorTweetsRes]]:
         """Returns the entries of authors and hashtags, newest first, to build timelines. Omits imported
         tweets. Takes at most 1,000 authors and a limit of 1,000.
+        """
+
+    @_abc_1.abstractmethod
+    def GetPublicEntries(
+        self,
+        request: _tweet_service_pb2.GetPublicEntriesReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.GetPublicEntriesRes, _abc.Awaitable[_tweet_service_pb2.GetPublicEntriesRes]]:
+        """Returns the local public tweets and replies, newest first, without reposts and imported
+        tweets; limit is 1,000 at most.
         """
 
     @_abc_1.abstractmethod

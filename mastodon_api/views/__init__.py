@@ -4,6 +4,7 @@ from mastodon_api.views import (
     announcements,
     apps,
     conversations,
+    directory,
     filters,
     instance,
     lists,

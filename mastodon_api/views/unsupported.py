@@ -13,7 +13,6 @@ from mastodon_api.entities.accounts import EmptyList
 # Maps each path to the scope that it needs. None means that it is public.
 _EMPTY_LISTS = {
     "v1/custom_emojis": None,
-    "v1/directory": None,
     "v1/trends/links": None,
     "v1/instance/peers": None,
     "v1/accounts/<id:id>/endorsements": None,

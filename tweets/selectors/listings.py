@@ -71,11 +71,25 @@ def public(
 
 @cache
 def _select_public(with_threads: bool) -> str:
-    tweets = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False, url="", id__lt=KEY)
     condition = Q(parent_id=None) | IN_OWN_THREAD if with_threads else Q(parent_id=None)
-    return select_page(
-        tweets.filter(condition).annotate(has_media=WITH_MEDIA).order_by("-id"), "id", "has_media"
-    )
+    tweets = _local_public_tweets().filter(condition).annotate(has_media=WITH_MEDIA)
+    return select_page(tweets, "id", "has_media")
+
+
+def public_with_replies(key: int | None, limit: int) -> dict[int, int]:
+    """Works like `public`, but includes all replies, and maps each tweet to its author."""
+    rows = fetch("tweets", _select_public_with_replies(), key=key or MAX_ID, limit=limit)
+    return dict(rows)
+
+
+@cache
+def _select_public_with_replies() -> str:
+    return select_page(_local_public_tweets(), "id", "user_id")
+
+
+def _local_public_tweets() -> QuerySet[Tweet]:
+    tweets = Tweet.objects.tweets().filter(visibility=PUBLIC, imported=False, url="", id__lt=KEY)
+    return tweets.order_by("-id")
 
 
 def tagged(tag: str, key: int | None, limit: int, *, origin: str = "") -> list[ListedEntry]:

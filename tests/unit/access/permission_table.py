@@ -65,6 +65,7 @@ GET     /users/<name>/followers                             200     200    200  
 GET     /users/<name>/following                             200     200    200    401        200
 GET     /users/me/blocks                                    401     200    200    401        200
 GET     /users/me/mutes                                     401     200    200    401        200
+GET     /directory                                          404     404    404    401        404
 GET     /users/me/suggestions                               401     200    200    401        200
 GET     /users/me/tags                                      401     200    200    401        200
 POST    /tags/<tag>/follow                                  401     200    200    401        200
@@ -317,6 +318,7 @@ user_service.User/GetFollowedTags      UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/GetTweets          UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/GetReadableTweets  UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/GetAuthorTweets    UNAUTHENTICATED  found  none   none       none
+tweet_service.Tweet/GetPublicEntries   UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/ListTweets         UNAUTHENTICATED  found  found  found      found
 tweet_service.Tweet/FindThreadMutes    UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/GetBookmarkedIds   UNAUTHENTICATED  none   none   none       none

@@ -15,6 +15,7 @@ from accounts.models import Block, FollowRequest, ListMember, Mute, PeopleList, 
 from common.chat_ids import chat_id_of
 from common.ids import MAX_ID, new_id
 from grpc_services.clients import tweets as rpcs
+from grpc_services.clients.public_entries import get_author_ids
 from grpc_services.clients.tweets import MarkKey, Visibility
 from search.index import index
 from search.indexing.rebuild import rebuild
@@ -257,6 +258,9 @@ RPCS: dict[str, Callable[[Collection[int], Collection[int], int | None], set[int
         tweet.id for tweet in rpcs.list_tweets()
     },
     "tweet_service.Tweet/GetAuthorTweets": author_entries,
+    "tweet_service.Tweet/GetPublicEntries": lambda *_: set(
+        get_author_ids(before_id=MAX_ID, limit=100)
+    ),
 }
 
 

@@ -136,6 +136,8 @@ pufm pufm     pufm      pufm     pufm      pufm  pufm   pufm    pufm     pufm   
     tweet_service.Tweet/ListTweets
 pufm puf-     puf-      puf-     pufm      pufm  pufm   pufm    pufm     pufm      puf-
     tweet_service.Tweet/GetAuthorTweets
+p--- p---     p---      p---     p---      p---  p---   p---    p---     p---      p---
+    tweet_service.Tweet/GetPublicEntries
 
 # Lists of people show the author.
 yes  yes      yes       yes      yes       yes   yes    no      no       no        yes

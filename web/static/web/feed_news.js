@@ -1,7 +1,7 @@
 // Returns whether the home feed has tweets that the page lacks. Following a user sends a "reset" event,
 // but the follow may not add any tweets, or the page may have been loaded after the follow.
 export async function hasNews() {
-  const response = await fetch("/home", { headers: { "HX-Request": "true" } });
+  const response = await fetch(document.querySelector(".fresh").getAttribute("hx-get"), { headers: { "HX-Request": "true" } });
   if (!response.ok) throw new Error(`no feed: ${response.status}`);
   const feed = new DOMParser().parseFromString(await response.text(), "text/html");
   const isNew = ({ dataset }) => !document.querySelector(`#feed .tweet[data-id="${dataset.id}"]`);

@@ -1,6 +1,6 @@
 // The connection to live updates. Each page has one, which resumes after an interruption.
 import { replyTopics } from "./threads.js";
-import { countUnread, handlers, startUpdates, topic, watched } from "./updates.js";
+import { countUnread, handlers, startUpdates, topic, topics, watched } from "./updates.js";
 
 const MIN_BACKOFF_MS = 1000;
 const MAX_BACKOFF_MS = 30000;
@@ -38,7 +38,7 @@ async function connect() {
   socket.onopen = () => {
     watchedJson = JSON.stringify(watched());
     replies = isRefused ? [] : replyTopics();
-    const subscribe = topic() ? [topic(), ...replies] : [];
+    const subscribe = topic() ? [...topics(), ...replies] : [];
     const resume = page.position ? { resume: page.position } : {};
     socket.send(JSON.stringify({ unsubscribe: ["home"], subscribe, watch: watched(), ...resume }));
   };

@@ -5,8 +5,9 @@ const MAX_SAVED_BUTTONS = 50;
 
 let firstPosition; // Home resumes from here, so that it offers the waiting tweets again
 
-const key = () => `left ${document.body.dataset.visitor || ""} ${location.pathname}${location.search}`;
 const feed = () => document.getElementById("feed");
+// One URL shows either tab of a members-only site's Home.
+const key = () => `left ${document.body.dataset.visitor || ""} ${location.pathname}${location.search}${feed()?.dataset.tab || ""}`;
 const read = (name) => JSON.parse(sessionStorage.getItem(name) || "null");
 
 function write(name, value) {

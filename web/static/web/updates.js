@@ -10,6 +10,8 @@ const OWN_TWEET_DELAY_MS = 3000; // gives the composer time to show its tweet
 const compactFormat = new Intl.NumberFormat("en", { notation: "compact", maximumFractionDigits: 1 });
 
 export const topic = () => document.querySelector("[data-live]")?.dataset.live;
+export const topics = () => [topic(), document.querySelector("[data-live]")?.dataset.alsoLive].filter(Boolean);
+const isForTopics = (to) => topics().some((name) => to.includes(name));
 const button = () => document.querySelector(".fresh");
 const tweetsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"]`);
 
@@ -98,7 +100,7 @@ function showCount(button, number) {
 export const handlers = {
   tweet(tweet, to) {
     const { visitor } = document.body.dataset;
-    const isForPage = to.includes(topic()) || to.includes(`tweet:${tweet.parent_id}`);
+    const isForPage = isForTopics(to) || to.includes(`tweet:${tweet.parent_id}`);
     if (tweet.reposted_by?.username === visitor || !isForPage) return;
     if (tweet.side_talk && topic() === "home") return;
     const add = () => newItems.add("tweet", tweet.entry_id || tweet.id, tweet.id);
@@ -167,7 +169,7 @@ export const handlers = {
   reset(_, to) {
     delete document.getElementById("unread").dataset.number; // until the response arrives
     if (to.includes("notifications")) countUnread();
-    if (!to.includes(topic())) return;
+    if (!isForTopics(to)) return;
     const offer = () => newItems.setOthers(true);
     if (newItems.others || String(to) !== "home") return offer();
     import("./feed_news.js").then(async ({ hasNews }) => (await hasNews()) && offer()).catch(offer);

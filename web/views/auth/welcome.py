@@ -1,5 +1,6 @@
 """The onboarding pages: a new user chooses a name and an avatar, and then people to follow."""
 
+from django.conf import settings
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
@@ -26,21 +27,30 @@ def profile(request: Request) -> HttpResponse:
     has_name = user["display_name"] != user["username"]
     name = form.get("display_name", user["display_name"] if has_name else "")
     images = ProfileImages(form, user)
+    next_url = "/home" if settings.MEMBERS_ONLY else "/welcome/people"
 
     def save() -> HttpResponse:
         images.upload(request)
         accounts.update_profile(display_name=name, **images.as_changes())
-        response = redirect("/welcome/people")
+        response = redirect(next_url)
         renew_avatar(response)
         return response
 
     return handle_form(
-        request, "welcome.html", save, user=images.preview, chosen=images.ids, name=name
+        request,
+        "welcome.html",
+        save,
+        user=images.preview,
+        chosen=images.ids,
+        name=name,
+        skip_url=next_url,
     )
 
 
 @signed_in
 def people(request: Request) -> HttpResponse:
+    if settings.MEMBERS_ONLY:  # Home shows everybody there
+        return redirect("/members")
     suggestions = accounts.suggest(limit=_NUM_SUGGESTIONS)["suggestions"][:_NUM_SUGGESTIONS]
     authors: list[Author] = []
     if num_missing := _NUM_SUGGESTIONS - len(suggestions):

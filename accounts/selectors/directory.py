@@ -1,0 +1,39 @@
+"""The directory of a members-only site."""
+
+from collections.abc import Sequence
+
+from django.db.models import Exists, F, OuterRef, QuerySet
+from django.db.models.functions import Lower
+
+from accounts.models import Preferences, User
+from accounts.selectors.people import Person, get_people, without_blocked
+
+ORDERS = {"active": (F("last_tweeted_on").desc(nulls_last=True), "-id"), "new": ("-id",)}
+
+
+def list_by_username(
+    viewer_id: int, *, cursor: str | None, limit: int
+) -> tuple[list[Person], str | None]:
+    """Returns a page, and the next page's cursor, which is a username in lower case."""
+    users = _select_listed(viewer_id).annotate(name=Lower("username"))
+    if cursor:
+        users = users.filter(name__gt=cursor.lower())
+    rows = list(users.order_by("name").values_list("id", "name")[: limit + 1])
+    next_cursor = rows[limit - 1][1] if len(rows) > limit else None
+    return _load([id for id, _ in rows[:limit]], viewer_id), next_cursor
+
+
+def list_in_order(viewer_id: int, *, order: str, offset: int, limit: int) -> list[Person]:
+    ids = _select_listed(viewer_id).order_by(*ORDERS[order]).values_list("id", flat=True)
+    return _load(list(ids[offset : offset + limit]), viewer_id)
+
+
+def _select_listed(viewer_id: int) -> QuerySet[User]:
+    opted_out = Preferences.objects.filter(user_id=OuterRef("id"), discoverable=False)
+    users = User.objects.members().filter(~Exists(opted_out), limited=False)
+    return without_blocked(users, side="id", viewer_id=viewer_id)
+
+
+def _load(ids: Sequence[int], viewer_id: int) -> list[Person]:
+    people = get_people(ids, viewer_id=viewer_id)
+    return [people[id] for id in ids if id in people]

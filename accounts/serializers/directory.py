@@ -1,0 +1,30 @@
+"""The requests for the directory of a members-only site."""
+
+from typing import Any
+
+from rest_framework import serializers
+
+from accounts.selectors.directory import ORDERS
+from common.http.pagination import LimitField, NumberField
+from common.http.serializers import OptionField
+from grpc_services.domain.constants import USERNAME_PATTERN
+
+MAX_OFFSET = 10_000
+
+
+class DirectoryQuery(serializers.Serializer[Any]):
+    limit = LimitField()
+    cursor = serializers.RegexField(
+        f"^({USERNAME_PATTERN})?$",
+        required=False,
+        allow_blank=True,
+        trim_whitespace=False,
+        error_messages={"invalid": "is not a valid cursor"},
+        help_text="`next` of the previous page; empty for the first page",
+    )
+
+
+class OrderedDirectoryQuery(serializers.Serializer[Any]):
+    order = OptionField(list(ORDERS))
+    offset = NumberField(min_value=0, max_value=MAX_OFFSET)
+    limit = LimitField()

@@ -1,0 +1,24 @@
+"""Home's tabs on a members-only site. A cookie remembers the last choice."""
+
+from django.conf import settings
+from django.http import HttpResponse
+
+from web.pages.rendering import is_partial
+from web.visitors import COOKIE_LIFETIME, Request
+
+EVERYBODY, FOLLOWING = "everybody", "following"
+_COOKIE = "home_tab"
+
+
+def choose(request: Request) -> str:
+    """Returns the tab to show, or an empty string on a public site, whose Home has no tabs."""
+    if not settings.MEMBERS_ONLY:
+        return ""
+    choice = request.GET.get("tab") or request.COOKIES.get(_COOKIE)
+    return FOLLOWING if choice == FOLLOWING else EVERYBODY
+
+
+def remember(request: Request, response: HttpResponse, tab: str) -> None:
+    """Stores the choice of a visitor who has pressed a tab. Loading more posts is no choice."""
+    if tab and request.GET.get("tab") == tab and not is_partial(request):
+        response.set_cookie(_COOKIE, tab, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")

@@ -1,0 +1,25 @@
+"""The list of a members-only site's members."""
+
+from django.http import HttpResponse
+
+from accounts import operations as accounts
+from common.http.pagination import MAX_LIMIT
+from web.pages.decorators import page
+from web.pages.rendering import render_list
+from web.visitors import Request
+
+
+@page
+def members(request: Request) -> HttpResponse:
+    listing = accounts.list_directory(cursor=request.GET.get("cursor"), limit=MAX_LIMIT)
+    return render_list(
+        request,
+        "people.html",
+        "people_part.html",
+        cursor=listing["next"],
+        users=listing["users"],
+        title="Members",
+        empty_text="Nobody here wants to be listed.",
+        back="/home",
+        kind="members",
+    )
