@@ -5,7 +5,7 @@ from typing import Protocol
 
 from django.template.defaultfilters import pluralize
 
-from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_such
+from common.errors import Conflict, Forbidden, Invalid, Malformed, Unauthenticated, no_such
 from common.permissions import Decision, Rule, may_moderate
 from common.tokens.suspension import SUSPENDED_MESSAGE
 
@@ -108,7 +108,7 @@ def act_as_confirmed(*, is_confirmed: bool) -> Decision:
 @Rule
 def add_factor(*, has_factor: bool, admin_needs_factor: bool, by_provider: bool) -> Decision:
     """Keeps somebody who has only a staff password from adding the factor that opens the admin."""
-    message = "staff get their first factor from the site's operator, who runs enrol_staff"
+    message = "moderators and administrators get their first factor by the operator's enrol_staff"
     return has_factor or by_provider or not admin_needs_factor or Forbidden(message)
 
 
@@ -123,7 +123,7 @@ def reset_factors(*, by_superuser: bool, is_own_account: bool) -> Decision:
     """Lets superusers remove others' factors. Their own need a confirmed session."""
     if by_superuser and is_own_account:
         return Forbidden("this is your own account; use its settings")
-    return by_superuser or Forbidden("only superusers remove second factors")
+    return by_superuser or Forbidden("only administrators remove second factors")
 
 
 @Rule
@@ -166,7 +166,7 @@ def repeat_provider_login(*, user_id: int, owner_id: int | None) -> Decision:
 @Rule
 def link_identity(*, has_factor: bool, admin_needs_factor: bool) -> Decision:
     """Refuses a staff password alone, because the provider's log-in could then add a factor."""
-    message = "staff need a second factor to link their account; the operator runs enrol_staff"
+    message = "your role needs a second factor to link the account; the operator runs enrol_staff"
     return has_factor or not admin_needs_factor or Forbidden(message)
 
 
@@ -330,7 +330,7 @@ def add_one_more_member(*, num_members: int, limit: int) -> Decision:
 
 @Rule
 def set_up_site(*, is_administrator: bool) -> Decision:
-    return is_administrator or Forbidden("only superusers set up the site")
+    return is_administrator or Forbidden("only administrators set up the site")
 
 
 @Rule
@@ -340,8 +340,21 @@ def count_waiting(*, is_staff: bool) -> Decision:
 
 @Rule
 def grant_privileges(*, by_superuser: bool) -> Decision:
-    """Decides whether a user may make someone staff, or change their groups."""
+    """Decides whether a user may change roles."""
     return by_superuser
+
+
+@Rule
+def promote(*, needs_factor: bool, has_factor: bool, is_linked: bool) -> Decision:
+    """Requires a factor first, because `add_factor` refuses it once the account has a role."""
+    problem = "ask them to turn on two-step log-in first"
+    return has_factor or is_linked or not needs_factor or Conflict(problem)
+
+
+@Rule
+def lose_administrator(*, has_other_administrator: bool, has_other_members: bool) -> Decision:
+    problem = "make somebody else an administrator first"
+    return has_other_administrator or not has_other_members or Conflict(problem)
 
 
 @Rule
@@ -349,14 +362,14 @@ def manage(*, by_superuser: bool, target_is_staff: bool) -> Decision:
     """Decides whether a user may edit, suspend or restore someone else's account."""
     if may_moderate(by_superuser=by_superuser, target_is_staff=target_is_staff):
         return True
-    return Forbidden("is staff; ask a superuser")
+    return Forbidden("has a role; ask an administrator")
 
 
 @Rule
 def correct_email(*, by_superuser: bool, is_unconfirmed: bool) -> Decision:
     """Only its owner changes a trusted address, because it can reset the password."""
     if not by_superuser:
-        return Forbidden("only superusers correct an e-mail address")
+        return Forbidden("only administrators correct an e-mail address")
     return is_unconfirmed or Forbidden("this account has no unconfirmed e-mail address")
 
 

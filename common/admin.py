@@ -1,12 +1,13 @@
 """Admin classes for large tables, and tokens that let staff load private files."""
 
 from collections.abc import Callable, Container
-from datetime import datetime
+from datetime import MAXYEAR, MINYEAR, datetime
 from functools import wraps
 from typing import Any, ClassVar
 
 from django.contrib import admin, messages
 from django.core import signing
+from django.core.exceptions import ValidationError
 from django.core.paginator import Paginator
 from django.db.models import Model, QuerySet
 from django.forms import BooleanField, CharField, DateTimeField, DateTimeInput, ModelForm
@@ -14,7 +15,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import URLPattern
 from django.utils.formats import date_format
 from django.utils.functional import cached_property
-from django.utils.timezone import localtime
+from django.utils.timezone import get_current_timezone_name, localtime
 
 from common.errors import ServiceError
 from common.http import multipart
@@ -106,11 +107,18 @@ class MultilineField(CharField):
 
 
 class DateTimePickerField(DateTimeField):
-    """Uses the browser's own picker instead of the admin's two inputs."""
+    """Uses the browser's own picker instead of the admin's two inputs, and names the time zone."""
 
     def __init__(self, **options: Any) -> None:
         widget = DateTimeInput({"type": "datetime-local"}, "%Y-%m-%dT%H:%M")
-        super().__init__(**options | {"widget": widget})
+        zone = get_current_timezone_name().replace("_", " ")
+        help_text = f"Time zone: {zone}. {options.get('help_text', '')}".strip()
+        super().__init__(**options | {"widget": widget, "help_text": help_text})
+
+    def validate(self, value: datetime | None) -> None:
+        super().validate(value)
+        if value and value.year in (MINYEAR, MAXYEAR):  # it may not exist in another zone
+            raise ValidationError(f"Choose a year between {MINYEAR + 1} and {MAXYEAR - 1}.")
 
 
 class _UploadForm(ModelForm):  # type: ignore[type-arg]

@@ -136,7 +136,7 @@ class UserSerializer(ShapeSerializer):
     )
     moderator = serializers.BooleanField(required=False, help_text="only for a moderator itself")
     administrator = serializers.BooleanField(
-        required=False, help_text="only for a superuser itself"
+        required=False, help_text="only for an administrator itself"
     )
     suspended = serializers.BooleanField(
         required=False, help_text="only for a suspended account, whose profile is empty"

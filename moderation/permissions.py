@@ -62,9 +62,10 @@ def decide(moderator: Moderator, kind: str, *, user_id: int, target_is_staff: bo
     if kind == Kind.SUSPEND and moderator.id == user_id:
         return Forbidden("you cannot suspend yourself")
     if not may_moderate(by_superuser=moderator.is_superuser, target_is_staff=target_is_staff):
-        return Forbidden("this account is staff; ask a superuser")
+        return Forbidden("this account has a role; ask an administrator")
     if moderator.is_superuser:
         return True
     if kind in _REQUIRED_PERMISSIONS and _REQUIRED_PERMISSIONS[kind] not in moderator.permissions:
-        return Forbidden(f"you lack the permission {_REQUIRED_PERMISSIONS[kind]}; ask a superuser")
+        permission = _REQUIRED_PERMISSIONS[kind]
+        return Forbidden(f"you lack the permission {permission}; ask an administrator")
     return "moderation.change_case" in moderator.permissions

@@ -50,6 +50,10 @@ class _CodeInput(TextInput):
 class SignInForm(AdminAuthenticationForm):
     """Requires a one-time code if ADMIN_TWO_FACTOR is set or the user has a second factor."""
 
+    error_messages = {  # noqa: RUF012 Django declares it as an instance variable
+        **AdminAuthenticationForm.error_messages,
+        "invalid_login": "No administrator or moderator has this username and password.",
+    }
     otp_token = CharField(
         label="One-time code",
         required=False,

@@ -1,6 +1,7 @@
 """The admin site, and the checks for all of its views."""
 
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial, wraps
 from typing import Any, TypeVar, cast
 
@@ -17,6 +18,7 @@ from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.template.response import TemplateResponse
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.functional import SimpleLazyObject
 
 from accounts import selectors, services
@@ -25,13 +27,14 @@ from accounts.selectors.waiting import count_waiting
 from common.errors import ServiceError, TooMany, Unavailable
 from common.http.throttling import client_address
 from common.ids import parse_id
-from twitter_project import admin_login
+from twitter_project import admin_index, admin_login
 from upkeep.version import describe_version
+from web import zones
 from web.identities import describe_provider
 
 View = TypeVar("View", bound=Callable[..., Any])
 
-_APP_ORDER = ("moderation", "accounts", "tweets", "media", "federation")
+_ZONE_COOKIE = "admin_zone"  # admin_zone.js sets it
 
 
 class OwnPasswordForm(AdminPasswordChangeForm):
@@ -89,10 +92,8 @@ class Site(AdminSite):
         }
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
-        """Lists the moderators' pages first."""
-        order = {label: position for position, label in enumerate(_APP_ORDER)}
         apps = super().get_app_list(request, app_label)
-        return sorted(apps, key=lambda app: order.get(app["app_label"], len(order)))
+        return apps if app_label else admin_index.regroup(apps)
 
     def password_change(  # type: ignore[override]  # the stubs lack the redirect
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
@@ -144,7 +145,7 @@ class Site(AdminSite):
         return response
 
     def admin_view(self, view: View, cacheable: bool = False) -> View:
-        return super().admin_view(_refuse_bad_ids(view), cacheable)
+        return super().admin_view(_in_readers_zone(_refuse_bad_ids(view)), cacheable)
 
 
 def _find_waiting(request: HttpRequest) -> dict[str, int]:
@@ -154,6 +155,24 @@ def _find_waiting(request: HttpRequest) -> dict[str, int]:
     except Unavailable:
         return {}
     return counts._asdict() | {"cases": counts.reports + counts.appeals}
+
+
+def _in_readers_zone(view: View) -> View:
+    """Makes the view show and read times in the browser's time zone, or in UTC without scripts."""
+
+    @wraps(view)
+    def zoned(request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
+        name = request.COOKIES.get(_ZONE_COOKIE, "")
+        with timezone.override(name if name and name in zones.list_names() else "UTC"):
+            response = view(request, *args, **kwargs)
+            if isinstance(response, TemplateResponse):
+                # The last hours of the year 9999 do not exist in every zone. Django then renders
+                # the page later, in UTC.
+                with suppress(OverflowError):
+                    response.render()
+        return response
+
+    return cast(View, zoned)
 
 
 def _refuse_bad_ids(view: View) -> View:

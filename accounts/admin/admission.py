@@ -110,9 +110,9 @@ def warn_of_withdrawn_invitations(request: HttpRequest, count: int) -> None:
 class FutureTimeField(DateTimePickerField):
     def validate(self, value: datetime | None) -> None:
         super().validate(value)
-        now = timezone.now()
+        now = timezone.localtime()
         if value and value <= now:
-            raise forms.ValidationError(f"Choose a time in the future. It is now {now:%H:%M} UTC.")
+            raise forms.ValidationError(f"Choose a time in the future. It is now {now:%H:%M %Z}.")
 
 
 @admin.register(Invitation)

@@ -31,8 +31,7 @@ class AnnouncementForm(forms.ModelForm):  # type: ignore[type-arg]
         help_texts: ClassVar = {
             "text": "Each user sees it on Home until they dismiss it. "
             f"You can use @names and #hashtags. {markdown.HELP_TEXT}",
-            "starts_at": "In UTC.",
-            "ends_at": "In UTC. Without an end, it stays until you delete it.",
+            "ends_at": "Without an end, it stays until you delete it.",
         }
 
     def clean(self) -> None:

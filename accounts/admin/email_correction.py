@@ -7,7 +7,7 @@ from django.http import HttpRequest, HttpResponse
 from django.template.response import TemplateResponse
 from rest_framework.exceptions import ValidationError
 
-from accounts.admin.factor_reset import ReasonForm
+from accounts.admin.member_tasks import ReasonForm
 from accounts.models import User
 from accounts.serializers.sessions import EmailField
 from accounts.services import emails

@@ -1,10 +1,11 @@
 """Extends Django's group admin to withdraw the invitations of staff who lose a permission."""
 
+import re
 from typing import Any
 
 from django.contrib import admin
 from django.contrib.auth import admin as auth_admin
-from django.contrib.auth.models import Group
+from django.contrib.auth.models import Group, Permission
 from django.db.models import QuerySet
 from django.http import HttpRequest
 
@@ -19,8 +20,7 @@ admin.site.unregister(Group)
 class GroupAdmin(auth_admin.GroupAdmin):
     def formfield_for_manytomany(self, *args: Any, **kwargs: Any) -> Any:
         field: Any = super().formfield_for_manytomany(*args, **kwargs)
-        # Django names each permission after its model, and keeps that name in the database.
-        field.label_from_instance = lambda permission: str(permission).replace("tweet", "post")
+        field.label_from_instance = _format_permission
         return field
 
     def save_related(self, request: HttpRequest, form: Any, formsets: Any, change: bool) -> None:
@@ -35,3 +35,8 @@ class GroupAdmin(auth_admin.GroupAdmin):
         with atomic("accounts"):
             super().delete_queryset(request, queryset)
             warn_of_withdrawn_invitations(request, services.withdraw_unauthorized_invitations())
+
+
+def _format_permission(permission: Permission) -> str:
+    """Updates the name, because the database keeps the one that its model had at first."""
+    return re.sub(r"\buser$", "member", str(permission).replace("tweet", "post"))

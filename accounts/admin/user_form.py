@@ -3,6 +3,7 @@
 from typing import Any
 
 from django import forms
+from django.utils.text import capfirst
 from rest_framework.exceptions import ValidationError
 
 from accounts.profiles import (
@@ -10,8 +11,9 @@ from accounts.profiles import (
     is_unchanged,
     load_fields,
 )
+from accounts.selectors.roles import CUSTOM, format_role, list_roles
 from accounts.serializers.sessions import UsernameBody
-from accounts.services import renaming
+from accounts.services import renaming, roles
 from common.admin import MultilineField
 from common.errors import Invalid, ServiceError
 from common.http.exceptions import to_service_error
@@ -49,11 +51,18 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
     """Edits a user, with the same validation as `services.update_profile`.
 
     The form has its initial values in hidden inputs, so that `changed_data` lists only what this
-    member of staff changed. Saving then does not restore a flag or group that somebody else removed
+    member of staff changed. Saving then does not restore a role that somebody else removed
     while the form was open. If a request lacks these inputs, its values are compared with the
     database row.
     """
 
+    role = forms.ChoiceField(
+        label="Role",
+        required=False,
+        help_text="Moderators handle reports, applications and invitations. Administrators can do "
+        "everything. After a change, the member's link to the admin follows at their next visit "
+        "to Settings.",
+    )
     name_1, value_1 = _name_input(1), _value_input(1)
     name_2, value_2 = _name_input(2), _value_input(2)
     name_3, value_3 = _name_input(3), _value_input(3)
@@ -78,12 +87,30 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
             CUSTOM_FIELD_ROWS, load_fields(self.instance.fields), strict=False
         ):
             self.initial.update(zip(row, custom_field, strict=True))
+        if isinstance(role_field := self.fields.get("role"), forms.ChoiceField):
+            self.initial["role"] = self.instance.role
+            custom = [CUSTOM] if CUSTOM in (self.instance.role, self.data.get("role")) else []
+            role_field.choices = [(role, format_role(role)) for role in (*list_roles(), *custom)]
         carries_initial = any(name.startswith("initial-") for name in self.data)
         for name, field in self.fields.items():
             field.show_hidden_initial = carries_initial or not self.is_bound
             if isinstance(field.widget, forms.TextInput) and name in self.initial:
                 # Browsers drop line breaks from such an input, which must not count as a change.
                 self.initial[name] = in_one_line(self.initial[name])
+
+    def clean_role(self) -> str:
+        """Returns the new role, or "" to keep the stored one.
+
+        The admin validates and saves in one transaction, so the check still holds when it saves.
+        """
+        role: str = self.cleaned_data["role"]
+        if role in ("", CUSTOM) or "role" not in self.changed_data:
+            return ""
+        try:
+            roles.lock_for_role(user_id=self.instance.id, role=role)
+        except ServiceError as error:
+            raise forms.ValidationError(f"{capfirst(error.message)}.") from None
+        return role
 
     def clean_new_username(self) -> str:
         if username := self.cleaned_data["new_username"]:

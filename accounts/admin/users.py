@@ -4,71 +4,43 @@ Changes that publish events go through `services`.
 Staff can suspend accounts but cannot delete them: see `manage.py delete_account`.
 """
 
-import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from django.conf import settings
 from django.contrib import admin, messages
-from django.core.exceptions import ValidationError
 from django.db.models import Model, Q, QuerySet
-from django.forms import ModelForm, ModelMultipleChoiceField
+from django.forms import ModelForm
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.urls import URLPattern, path, reverse
+from django.utils.formats import date_format
+from django.utils.timezone import localtime
 
 from accounts import permissions, selectors, services
 from accounts.admin.admission import warn_of_withdrawn_invitations
 from accounts.admin.email_correction import correct_email
-from accounts.admin.factor_reset import reset_factors
+from accounts.admin.factor_reset import ResetFactors
+from accounts.admin.member_tasks import MemberTask
+from accounts.admin.user_filters import RoleFilter, StateFilter
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
 from accounts.models import Follow, FormerUsername, Invitation, User, UserQuerySet
 from accounts.profiles import load_fields
 from accounts.selectors.invitations import is_open
-from accounts.services import renaming
+from accounts.selectors.roles import format_role, with_roles
+from accounts.services import renaming, roles
 from common.admin import LargeTableAdmin, format_admin_time
 from common.errors import ServiceError
 from common.ids import parse_id_unless_username
 
-_IDENTITY_FIELDS = ("id", "name", "email", "email_state", "two_factor")
-_ACTIVITY_FIELDS = (
-    *("posts", "followers", "following"),
-    *("joined", "invitation", "suspended_at", "last_login"),
+# The buttons on a member's page, in their order.
+TASKS: tuple[type[MemberTask], ...] = (ResetFactors,)
+
+_SUMMARY_FIELDS = ("name", "email_address", "state", "two_step_login", "last_seen")
+_DETAIL_FIELDS = (
+    *("id", "email_state", "posts", "followers", "following"),
+    *("joined", "invitation", "suspended_at"),
 )
-# The fields that control access to the admin and permissions in it.
-_FLAGS = ("is_staff", "is_superuser")
-_PRIVILEGES = (*_FLAGS, "groups")
-_GROUP_ID_PATTERN = re.compile(r"[0-9]{1,9}")  # the column has 32 bits
-
-
-class StateFilter(admin.SimpleListFilter):
-    title = "state"
-    parameter_name = "state"
-
-    def lookups(
-        self, request: HttpRequest, model_admin: "admin.ModelAdmin[User]"
-    ) -> Sequence[tuple[str, str]]:
-        return [("suspended", "suspended"), ("staff", "staff")]
-
-    def queryset(self, request: HttpRequest, queryset: QuerySet[User]) -> QuerySet[User]:
-        if self.value() == "suspended":
-            return queryset.filter(suspended_at__isnull=False)
-        if self.value() == "staff":
-            return queryset.filter(is_staff=True)
-        return queryset
-
-
-class GroupsField(ModelMultipleChoiceField):  # type: ignore[type-arg]
-    """Refuses ids that do not fit the database column, instead of failing on them."""
-
-    def to_python(self, value: Any) -> Any:
-        for pk in value or ():
-            if not _GROUP_ID_PATTERN.fullmatch(str(pk)):
-                message = self.error_messages["invalid_pk_value"]
-                raise ValidationError(message, code="invalid_pk_value", params={"pk": pk})
-        return super().to_python(value)
-
-    def clean(self, value: Any) -> Any:
-        self.to_python(value)
-        return super().clean(value)
 
 
 @admin.register(User)
@@ -76,24 +48,33 @@ class UserAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["user"]
     form = UserForm
     list_display = (
-        *("name", "display_name", "email_address", "state"),
-        *("posts", "followers", "joined", "invitation"),
+        *("shown_name", "name", "email_address"),
+        *("role", "state", "last_seen", "invitation"),
     )
-    list_filter = (StateFilter,)
+    list_filter = (RoleFilter, StateFilter)
+    show_facets = admin.ShowFacets.NEVER
     search_fields = ("username",)
     search_help_text = (
         "an id, an e-mail address, or the start of a username, first name or last name"
     )
-    actions = ("suspend", "restore", "trust_email", correct_email, reset_factors)
-    fields = (
-        *_IDENTITY_FIELDS,
-        *("new_username", "former_names", "revoke_former_names"),
-        *PROFILE_FIELDS,
-        *CUSTOM_FIELD_ROWS,
-        *_ACTIVITY_FIELDS,
-        *_PRIVILEGES,
-    )
-    readonly_fields = (*_IDENTITY_FIELDS, "former_names", *_ACTIVITY_FIELDS)
+    actions = ("suspend", "restore", "trust_email", correct_email)
+    readonly_fields = (*_SUMMARY_FIELDS, "former_names", *_DETAIL_FIELDS)
+
+    @admin.display(description="name")
+    def shown_name(self, user: User) -> str:
+        return user.name_for_display
+
+    @admin.display
+    def role(self, user: Any) -> str:
+        return "" if user.is_remote else format_role(user.role)
+
+    @admin.display(description="two-step log-in")
+    def two_step_login(self, user: User) -> str:
+        return "on" if user.two_factor else "off"
+
+    @admin.display
+    def last_seen(self, user: User) -> str:
+        return date_format(localtime(user.last_login), "j M Y") if user.last_login else "-"
 
     @admin.display(description="username")
     def name(self, user: User) -> str:
@@ -107,12 +88,12 @@ class UserAdmin(LargeTableAdmin):
     def state(self, user: User) -> str:
         states = {
             "suspended": not user.is_active,
+            "has left": user.has_left,
             "hidden": user.limited,
-            "staff": user.has_privileges,
             "unconfirmed": not user.has_trusted_email and not user.is_remote,
             "on another server": user.is_remote,
         }
-        return ", ".join(label for label, applies in states.items() if applies)
+        return ", ".join(label for label, applies in states.items() if applies) or "active"
 
     @admin.display
     def posts(self, user: User) -> int:
@@ -139,20 +120,53 @@ class UserAdmin(LargeTableAdmin):
         rows = FormerUsername.objects.filter(user_id=user.id)
         return ", ".join(row.username + (" (revoked)" if row.is_revoked else "") for row in rows)
 
-    def get_fields(self, request: HttpRequest, obj: User | None = None) -> Any:
+    def get_queryset(self, request: HttpRequest) -> QuerySet[User]:
+        return with_roles(super().get_queryset(request))
+
+    def get_urls(self) -> list[URLPattern]:
+        routes = [
+            path(
+                f"<path:object_id>/{task.name}/",
+                self.admin_site.admin_view(partial(task.respond, self)),
+                name=f"accounts_user_{task.name}",
+            )
+            for task in TASKS
+        ]
+        return [*routes, *super().get_urls()]
+
+    def changelist_view(
+        self, request: HttpRequest, extra_context: dict[str, Any] | None = None
+    ) -> HttpResponse:
+        return super().changelist_view(request, {"title": "Members"})
+
+    def render_change_form(
+        self, request: HttpRequest, context: dict[str, Any], *args: Any, **kwargs: Any
+    ) -> HttpResponse:
+        member: User = context["original"]
+        context["title"], context["subtitle"] = member.name_for_display, None
+        context["tasks"] = [
+            (task.label, reverse(f"admin:accounts_user_{task.name}", args=[member.id]))
+            for task in TASKS
+            if not member.is_remote and task(self, request, member).is_offered()
+        ]
+        return super().render_change_form(request, context, *args, **kwargs)
+
+    def get_fieldsets(self, request: HttpRequest, obj: User | None = None) -> Any:
         """Lists the page's fields. A read-only page shows the custom profile fields as text.
 
         Django would display their form inputs as empty on such a page.
         """
+        profile: tuple[Any, ...] = (*PROFILE_FIELDS, "custom_fields", "former_names")
         if self.has_change_permission(request, obj):
-            return self.fields
+            names = ("new_username", "former_names", "revoke_former_names")
+            profile = (*PROFILE_FIELDS, *CUSTOM_FIELD_ROWS, *names)
+        is_remote = obj and obj.is_remote
+        summary = ("name", "url", "state") if is_remote else ("role", *_SUMMARY_FIELDS)
+        details = [name for name in _DETAIL_FIELDS if not (is_remote and name == "email_state")]
         return (
-            *(("id", "name", "url") if obj and obj.is_remote else _IDENTITY_FIELDS),
-            *PROFILE_FIELDS,
-            "custom_fields",
-            "former_names",
-            *_ACTIVITY_FIELDS,
-            *_PRIVILEGES,
+            (None, {"fields": summary}),
+            ("Profile and username", {"fields": profile, "classes": ["collapse"]}),
+            ("Details", {"fields": details, "classes": ["collapse"]}),
         )
 
     def get_search_results(
@@ -177,13 +191,10 @@ class UserAdmin(LargeTableAdmin):
             users |= queryset.filter(id=former.user_id or 0)
         return users, False
 
-    def formfield_for_manytomany(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
-        return super().formfield_for_manytomany(db_field, request, form_class=GroupsField, **kwargs)
-
     def get_readonly_fields(self, request: HttpRequest, obj: User | None = None) -> tuple[str, ...]:
         if permissions.grant_privileges.allows(by_superuser=_is_superuser(request)):
             return self.readonly_fields
-        return (*self.readonly_fields, *_PRIVILEGES)
+        return (*self.readonly_fields, "role")
 
     def has_change_permission(self, request: HttpRequest, obj: Model | None = None) -> bool:
         if not super().has_change_permission(request, obj):
@@ -193,11 +204,6 @@ class UserAdmin(LargeTableAdmin):
         target_is_staff = isinstance(obj, User) and obj.has_privileges
         return permissions.manage.allows(
             by_superuser=_is_superuser(request), target_is_staff=target_is_staff
-        )
-
-    def has_reset_factors_permission(self, request: HttpRequest) -> bool:
-        return permissions.reset_factors.allows(
-            by_superuser=_is_superuser(request), is_own_account=False
         )
 
     def has_correct_email_permission(self, request: HttpRequest) -> bool:
@@ -220,39 +226,27 @@ class UserAdmin(LargeTableAdmin):
                 )
             except ServiceError as error:  # somebody took the name just now
                 self.message_user(request, error.message, messages.ERROR)
-        flags = [name for name in _FLAGS if name in form.changed_data]
-        if flags:
-            obj.save(update_fields=flags)
+        if role := form.cleaned_data.get("role"):
+            warn_of_withdrawn_invitations(request, roles.set_role(user_id=obj.id, role=role))
 
-    def save_related(
-        self, request: HttpRequest, form: "ModelForm[User]", formsets: Any, change: bool
-    ) -> None:
-        if "groups" in form.changed_data:
-            self._save_groups(request, form)
-        if any(name in form.changed_data for name in _PRIVILEGES):
-            warn_of_withdrawn_invitations(request, services.withdraw_unauthorized_invitations())
+    def construct_change_message(
+        self, request: HttpRequest, form: Any, formsets: Any, add: bool = False
+    ) -> Any:
+        """Names the new role in the history, where Django would name only the field."""
+        entries = super().construct_change_message(request, form, formsets, add)
+        if role := form.cleaned_data.get("role"):
+            labels = entries[0]["changed"]["fields"]
+            labels[labels.index("Role")] = f"the role to {format_role(role)}"
+        return entries
 
     def response_change(self, request: HttpRequest, obj: User) -> HttpResponse:
-        """Leaves the admin after a superuser steps down, because its pages may now refuse them."""
-        if obj.id == request.user.pk and not obj.is_administrator:
+        """Leaves the admin after an administrator steps down, because it may now refuse them."""
+        if obj.id == request.user.pk and not User.objects.get(id=obj.id).is_administrator:
             self.message_user(request, "You no longer administer this site.")
-            return HttpResponseRedirect("/settings")
+            return HttpResponseRedirect("/moderate?stepped_down")
         return super().response_change(request, obj)
 
-    def _save_groups(self, request: HttpRequest, form: "ModelForm[User]") -> None:
-        """Adds and removes the changed groups only: others may change while the form is open."""
-        bound_field, groups = form["groups"], form.instance.groups
-        selected_ids = {str(group.pk) for group in form.cleaned_data["groups"]}
-        if bound_field.field.show_hidden_initial:
-            initial_ids = set(request.POST.getlist(bound_field.html_initial_name))
-        else:
-            initial_ids = {str(group.pk) for group in form.initial["groups"]}
-        groups.add(*map(int, selected_ids - initial_ids))
-        groups.remove(
-            *(group for group in groups.all() if str(group.pk) in initial_ids - selected_ids)
-        )
-
-    @admin.action(description="Suspend the selected users", permissions=["change"])
+    @admin.action(description="Suspend the selected members", permissions=["change"])
     def suspend(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
         usernames = list(queryset.values_list("username", flat=True))
         invitations = Invitation.objects.filter(is_open(), created_by__in=usernames)
@@ -260,7 +254,7 @@ class UserAdmin(LargeTableAdmin):
         self._apply_to_users(request, queryset, services.suspend, "suspended")
         warn_of_withdrawn_invitations(request, num_before - invitations.count())
 
-    @admin.action(description="Restore the selected users", permissions=["change"])
+    @admin.action(description="Restore the selected members", permissions=["change"])
     def restore(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
         self._apply_to_users(request, queryset, services.restore, "restored")
 

@@ -27,7 +27,7 @@ class Invitation(models.Model):
         "people it admits", default=1, validators=[MinValueValidator(1)]
     )
     num_uses = models.PositiveSmallIntegerField("people admitted", default=0, editable=False)
-    expires_at = models.DateTimeField("valid until", default=in_a_week, help_text="In UTC.")
+    expires_at = models.DateTimeField("valid until", default=in_a_week)
     # the username of the staff member who created the invitation
     created_by = models.CharField(max_length=MAX_LENGTH, editable=False)
 

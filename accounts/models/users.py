@@ -167,6 +167,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     objects = UserManager()
 
     class Meta:
+        verbose_name = "member"
         constraints: ClassVar = [
             models.UniqueConstraint(Lower("username"), name="accounts_user_username_unique"),
             models.UniqueConstraint(Lower("email"), name="accounts_user_email_unique"),

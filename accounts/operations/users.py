@@ -55,7 +55,7 @@ def update_profile(caller: SignedIn, **changes: Unpack[Profile]) -> Json:
     tag="users",
     rate="login",
     body=serializers.DeleteAccountBody,
-    errors=[403],
+    errors=[403, 409],
     request_example={"password": "pass123"},
 )
 def delete_account(caller: SignedIn, password: str | None = None) -> None:
@@ -65,6 +65,7 @@ def delete_account(caller: SignedIn, password: str | None = None) -> None:
     password results in a 403.
     An account without a password omits it, and needs a confirmed session.
     With two-step log-in, the session must be confirmed, too.
+    The last administrator gets a 409 while the site has other members.
     """
     services.delete_account(
         user_id=caller.viewer_id,

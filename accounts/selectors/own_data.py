@@ -57,6 +57,7 @@ def _serialize_profile(user: User) -> Row:
         **{name: getattr(user, name) for name in _PROFILE_FIELDS},
         **({"federates": user.is_sharing} if settings.FEDERATES else {}),
         **({"identity": identity} if identity else {}),
+        "last_seen_on": user.last_login and user.last_login.date().isoformat(),
         "former_usernames": FormerUsername.list_held_by(user.id),
         "fields": [{"name": name, "value": value} for name, value in custom_fields],
         **{name: image and serialize_attachment(image) for name, image in images.items()},

@@ -39,7 +39,7 @@ class FactorsAnswer(serializers.Serializer[Any]):
     passkeys = PasskeySerializer(many=True)
     num_recovery_codes = serializers.IntegerField(help_text="the number of unused codes")
     admin_needs_factor = serializers.BooleanField(
-        help_text="true for staff who cannot open the admin without a factor"
+        help_text="true for a moderator who cannot open the admin without a factor"
     )
     confirmed = serializers.BooleanField(help_text="whether this session may change factors now")
 

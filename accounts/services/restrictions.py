@@ -10,6 +10,7 @@ from accounts import permissions
 from accounts.models import LIMIT, SUSPEND, Restriction, User
 from accounts.services.admission import withdraw_invitations
 from accounts.services.auth.revocations import end_all_sessions
+from accounts.services.roles import require_other_administrator
 from common.database.transactions import atomic
 from common.errors import NotFound
 from common.ids import new_id
@@ -71,6 +72,7 @@ def _active_restrictions(user_id: int, kind: str) -> QuerySet[Restriction]:
 
 def _set_suspended(user: User, is_suspended: bool) -> None:
     if is_suspended and user.is_active:
+        require_other_administrator(user)
         user.suspended_at = timezone.now()
         if user.is_remote:
             user.save(update_fields=["suspended_at"])

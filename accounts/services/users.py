@@ -21,6 +21,7 @@ from accounts.services.admission import withdraw_invitations
 from accounts.services.auth.revocations import revoke
 from accounts.services.auth.sessions import check_own_password
 from accounts.services.profile_images import PROFILE_IMAGES, claim_profile_image
+from accounts.services.roles import require_other_administrator
 from common.database.transactions import atomic
 from common.errors import Invalid, NotFound
 from common.http.revocation import user_member
@@ -106,9 +107,10 @@ def delete_user(*, user_id: int) -> None:
     account, and the counters of its followers and followed users still count its follows.
     """
     with atomic("accounts"):
-        user = User.objects.only("id", "username", "handle").lock(user_id).get(user_id)
+        user = User.objects.lock(user_id).get(user_id)
         if user is None:
             raise NotFound(f"no user {user_id}")
+        require_other_administrator(user)
         if not user.is_remote:
             former = FormerUsername.of(user.username)
             FormerUsername.objects.bulk_create([former], ignore_conflicts=True)

@@ -54,6 +54,7 @@ class ContentAdmin(LargeTableAdmin):
             return True
         staff = sorted(f"@{owner.username}" for owner in owners.values() if owner.is_staff)
         if staff:
-            problem = f"Nothing was deleted. Only a superuser can act on staff: {', '.join(staff)}."
+            names = ", ".join(staff)
+            problem = f"Nothing was deleted. Only an administrator can act on {names}."
             messages.error(request, problem)
         return bool(staff)

@@ -101,7 +101,7 @@ class OpenMessagesForm(forms.Form):
         label="First day",
         required=False,
         widget=forms.DateInput({"type": "date"}),
-        help_text="In UTC. Leave it empty to begin with the oldest message.",
+        help_text="Leave it empty to begin with the oldest message.",
     )
     after_id = forms.IntegerField(
         required=False, min_value=0, max_value=MAX_ID, widget=forms.HiddenInput

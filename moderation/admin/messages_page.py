@@ -1,10 +1,11 @@
 """The only page that shows unreported direct messages. It asks a superuser for a reason."""
 
-from datetime import UTC, datetime, time
+from datetime import datetime, time
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 
 from common.admin import sign_file_token
 from common.ids import MAX_ID, first_id_at, parse_id
@@ -30,7 +31,8 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
     if form.is_valid():
         since, after_id = form.cleaned_data["since"], form.cleaned_data["after_id"]
         if since and not after_id:
-            after_id = min(first_id_at(datetime.combine(since, time(), UTC)), MAX_ID)
+            midnight = datetime.combine(since, time(), timezone.get_current_timezone())
+            after_id = min(first_id_at(midnight), MAX_ID)
         page = open_messages(
             moderator_of(request),
             user_id=user_id,

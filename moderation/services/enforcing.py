@@ -10,7 +10,7 @@ from datetime import datetime
 from django.db.models import Min, QuerySet
 from django.utils import timezone
 
-from common.errors import OUTAGES, Unavailable
+from common.errors import OUTAGES, Conflict, Unavailable
 from common.observability.metrics import MODERATION_WAIT
 from grpc_services.clients import enforcement
 from messaging import periodic
@@ -29,6 +29,9 @@ def enforce(action: Action) -> None:
         _apply(action, is_lifted=action.is_lifted)
     except (Unavailable, *OUTAGES) as error:
         log.warning("action %s waits for a service: %s", action.id, error)
+        return
+    except Conflict as error:  # two administrators have suspended each other at once
+        log.warning("action %s waits, because it was refused: %s", action.id, error)
         return
     # An action that was undone during the call stays due.
     Action.objects.filter(id=action.id, undone_at__isnull=not is_undone).update(due_at=None)

@@ -305,9 +305,8 @@ def test_staff_continue_into_the_admin(open_phone: OpenBrowser, server: Server, 
     press(page, "Continue as @alice")
     expect(page).to_have_url(url)
 
-    page.locator(".action-select").check()
-    page.locator("[name=action]").select_option(label="Remove the second factors")
-    page.locator("[name=index]").click()
+    page.locator("#result_list th a").click()
+    press(page, "Remove the second factors", "link")
     page.get_by_label("Reason").fill("He asked me in person.")
     look(alice, "admin-reset")
     press(page, "Remove the second factors")

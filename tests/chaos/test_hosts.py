@@ -133,6 +133,7 @@ def test_the_site_survives_the_loss_of_any_host(
         *(answer for ledger in ledgers for answer in ledger.unexpected),
         *(miss for outage in outages for miss in outage.list_misses()),
     ]
+    site.manage("createsuperuser", "--noinput", "--username=olga", "--email=olga@example.com")
     for command in (("audit", "--wait", "5"), ("doctor",)):
         done = site.manage(*command)
         # The hosts have no mail server, and their people are demo accounts.

@@ -10,6 +10,7 @@ from django.db import connections
 from elasticsearch import TransportError
 
 from common.errors import one_line
+from upkeep.doctor.administrators import check_administrators
 from upkeep.doctor.backups import check_backups
 from upkeep.doctor.configuration import check_restore, check_secrets, check_settings
 from upkeep.doctor.databases import check_database
@@ -49,6 +50,7 @@ def run_checks() -> Iterator[Finding]:
         "hosts": check_processes,
         "server": check_server,
         "members only": check_members_only,
+        "administrator": check_administrators,
         "second factor": check_factors,
         "single sign-on": check_single_sign_on,
         "mail": check_mail,

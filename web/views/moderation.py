@@ -196,7 +196,9 @@ def queue(request: Request) -> HttpResponse:
     Other users get a 404, so that they do not learn the admin's URL.
     """
     account = accounts.get_account()["user"]
-    if account.get("moderator"):
+    if "stepped_down" in request.GET:  # the admin leads here, so that the links follow the new role
+        response: HttpResponse = redirect("/home")
+    elif account.get("moderator"):
         response = _redirect_to_admin(request, is_administrator=bool(account.get("administrator")))
     elif was_moderator(request):
         messages.info(request, "You no longer moderate this site.")

@@ -16,6 +16,7 @@ from accounts.auth import tokens
 from accounts.models import App, AppCode, Grant, User
 from accounts.selectors.auth.apps import digest_of, get_grant
 from accounts.services.auth.revocations import revoke
+from accounts.services.auth.visits import record_visit
 from common.database.transactions import atomic, prune, with_new_id
 from common.errors import Invalid, Unauthenticated
 from common.http.revocation import family_member
@@ -94,6 +95,8 @@ def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = 
             )
 
     with_new_id(write, model=Grant)
+    if user:
+        record_visit(user)
     return token
 
 
@@ -106,6 +109,8 @@ def open_app_session(token: str) -> tuple[Grant, str | None]:
     grant = get_grant(token)
     if grant.used_at < (now := timezone.now()) - _USED_AT_PRECISION:
         Grant.objects.filter(id=grant.id).update(used_at=now)
+        if grant.user:
+            record_visit(grant.user)
     return grant, tokens.issue(grant.user, family=grant.family).token if grant.user else None
 
 

@@ -159,7 +159,7 @@ def reset_factors(*, user_id: int) -> None:
 
 
 def enrol_staff(*, user_id: int) -> AuthenticatorKey:
-    """Replaces a staff member's app on behalf of the operator. It leaves `two_factor` as it is."""
+    """Replaces a user's app on behalf of the operator. It leaves `two_factor` as it is."""
     with atomic("accounts"):
         user = User.objects.lock(user_id)[user_id]
         TOTPDevice.objects.filter(user=user).delete()

@@ -19,6 +19,7 @@ from accounts.models import FACTOR_METHODS, Login, Method, SpentRefresh, User
 from accounts.models.user_queries import UserQuerySet
 from accounts.services.auth.factor_checks import forget_wrong_codes
 from accounts.services.auth.revocations import end_all_sessions, revoke
+from accounts.services.auth.visits import record_visit
 from accounts.services.mailing import warn_owner
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
 from common.errors import Conflict, Malformed, NotFound, Unauthenticated, no_such
@@ -63,6 +64,7 @@ def start_session(
     if successor_of:
         columns = {name: getattr(successor_of, name) for name in _INHERITED_COLUMNS}
     _create_login(user, family, **columns)
+    record_visit(user)
     return Session(user=user, tokens=tokens.issue(user, family=family))
 
 
@@ -137,6 +139,7 @@ def refresh_session(*, refresh: str, device: str = "") -> TokenPair:
             user = None
     if user is None:
         raise tokens.invalid_token_error()
+    record_visit(user)  # after the transaction, because others lock the user before the session
     return tokens.issue(user, family=claims.family, jti=claims.successor_jti)
 
 

@@ -37,6 +37,8 @@ GET     /admin/accounts/user/                               302     302    302  
 POST    /admin/accounts/user/                               302     302    302    302        200
 GET     /admin/accounts/user/add/                           302     302    302    302        403
 POST    /admin/accounts/user/add/                           302     302    302    302        403
+GET     /admin/accounts/user/<object_id>/reset_factors/     302     302    302    302        200
+POST    /admin/accounts/user/<object_id>/reset_factors/     302     302    302    302        200
 GET     /admin/accounts/user/<object_id>/history/           302     302    302    302        200
 POST    /admin/accounts/user/<object_id>/history/           302     302    302    302        200
 GET     /admin/accounts/user/<object_id>/delete/            302     302    302    302        403

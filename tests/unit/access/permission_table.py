@@ -44,7 +44,7 @@ POST    /users/me/factors/recovery-codes                    401     409    409  
 
 GET     /users/me                                           401     200    200    401        200
 PATCH   /users/me                                           401     200    200    401        200
-DELETE  /users/me                                           401     204    204    401        204
+DELETE  /users/me                                           401     204    204    401        409
 GET     /users/me/email                                     401     200    200    401        200
 POST    /users/me/email                                     401     200    200    401        200
 DELETE  /users/me/email/pending                             401     200    200    401        200

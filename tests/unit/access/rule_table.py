@@ -30,6 +30,13 @@ accounts.edit_profile        account=none by_staff=yes                not_authen
 accounts.correct_email       by_superuser=yes is_unconfirmed=yes      allowed
 accounts.correct_email       by_superuser=yes is_unconfirmed=no       forbidden
 accounts.correct_email       by_superuser=no is_unconfirmed=yes       forbidden
+accounts.promote             needs_factor=yes has_factor=no is_linked=no   conflict
+accounts.promote             needs_factor=yes has_factor=yes is_linked=no  allowed
+accounts.promote             needs_factor=yes has_factor=no is_linked=yes  allowed
+accounts.promote             needs_factor=no has_factor=no is_linked=no    allowed
+accounts.lose_administrator  has_other_administrator=no has_other_members=yes   conflict
+accounts.lose_administrator  has_other_administrator=yes has_other_members=yes  allowed
+accounts.lose_administrator  has_other_administrator=no has_other_members=no    allowed
 accounts.rename              days_to_wait=0                           allowed
 accounts.rename              days_to_wait=1                           invalid
 accounts.confirm             password_is_right=yes                    allowed

@@ -97,9 +97,10 @@ def test_wrong_passwords_are_rate_limited(root: User, rates: Rates) -> None:
     assert not sign_in(Client())
 
 
-def test_only_staff_is_enrolled_and_a_new_device_replaces_the_old(root: User, alice: User) -> None:
-    with pytest.raises(CommandError, match="'alice' is not staff; ask a superuser"):
-        enrol(alice)
+def test_any_account_is_enrolled_and_a_new_device_replaces_the_old(root: User, alice: User) -> None:
+    with pytest.raises(CommandError, match="there is no user 'nobody'"):
+        enrol(User(username="nobody"))
+    assert enrol(alice).user == alice
     before = enrol(root)
     after = enrol(root)
     assert before.key != after.key

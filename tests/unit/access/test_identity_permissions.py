@@ -26,7 +26,7 @@ POST    /users/me/password        401     403    204    401        204
 POST    /users/me/confirm         401     403    204    401        204
 POST    /users/me/email           401     403    200    401        200
 POST    /users/me/export          401     403    202    401        202
-DELETE  /users/me                 401     403    204    401        204
+DELETE  /users/me                 401     403    204    401        409
 """
 
 # The same users omit `password` in a confirmed session.
@@ -54,7 +54,7 @@ POST    /users/login/suspended    401     401    401    401        401
 POST    /users/reset              422     422    422    422        200
 POST    /users/refresh            401     200    200    401        200
 POST    /users/me/export          401     202    202    401        202
-DELETE  /users/me                 401     204    204    401        204
+DELETE  /users/me                 401     204    204    401        409
 """
 
 

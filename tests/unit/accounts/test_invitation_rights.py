@@ -43,21 +43,22 @@ def save_user(root: Client, user: User, **form: object) -> None:
     assert root.post(f"/admin/accounts/user/{user.id}/change/", form).status_code == 302
 
 
-def test_losing_the_staff_flag_withdraws_them(root: Client, mona: User, group: Group) -> None:
-    save_user(root, mona, groups=[group.pk])
+def test_becoming_a_member_withdraws_them(root: Client, mona: User) -> None:
+    save_user(root, mona, role="member")
     assert list_makers() == ["root"]
 
 
-def test_leaving_the_group_withdraws_them(root: Client, mona: User) -> None:
-    save_user(root, mona, is_staff="on")
+def test_changing_to_a_group_that_may_not_invite_withdraws_them(root: Client, mona: User) -> None:
+    Group.objects.create(name="Editors")
+    save_user(root, mona, role="group:Editors")
     assert list_makers() == ["root"]
 
 
-def test_losing_the_superuser_flag_withdraws_them(root: Client, mona: User) -> None:
-    save_user(root, mona, is_staff="on", is_superuser="on")
+def test_an_administrator_keeps_them_until_losing_the_role(root: Client, mona: User) -> None:
+    save_user(root, mona, role="administrator")
     assert list_makers() == ["mona", "root"]
 
-    save_user(root, mona, is_staff="on")
+    save_user(root, mona, role="member")
     assert list_makers() == ["root"]
 
 

@@ -222,7 +222,7 @@ def test_the_admin_finds_a_remote_person_and_cannot_make_them_staff(fediverse, d
     for page in (path, "/admin/accounts/user/"):
         assert account_of(dora).email not in client.get(page).text  # it is a placeholder
     assert client.get(path).status_code == 200
-    assert client.post(path, {"is_staff": "on"}).status_code == 403
+    assert client.post(path, {"role": "administrator"}).status_code == 403
 
 
 def test_a_header_may_have_spaces_in_place_of_underscores():

@@ -220,7 +220,7 @@ def test_the_lists_do_not_delete_what_staff_have_posted(author, desk, alice):
 
     picture.refresh_from_db()
     assert (Tweet.objects.count(), picture.state) == (1, "ready")
-    assert "Only a superuser can act on staff: @alice" in page.text
+    assert "Only an administrator can act on @alice" in page.text
 
 
 def test_the_list_of_tweets_names_and_finds_a_suspended_author(author, desk):

@@ -76,7 +76,7 @@ def test_only_a_superuser_undoes_an_action_against_staff(mona):
 
     refused = CaseAdminClient(mona, colleague.id).press(undo=action)
 
-    assert "this account is staff; ask a superuser" in refused.text.lower()
+    assert "this account has a role; ask an administrator" in refused.text.lower()
     assert Action.objects.get(id=action).undone_at is None
     superusers_desk.undo(action)
     assert Action.objects.get(id=action).undone_at

@@ -83,10 +83,10 @@ def test_search_finds_all_usernames_with_the_prefix(staff: Client) -> None:
     }  # fmt: skip
 
 
-def test_users_are_filtered_by_suspended_and_staff(staff: Client, alice: User, bob: User) -> None:
+def test_users_are_filtered_by_state_and_role(staff: Client, alice: User, bob: User) -> None:
     run_action(staff, "suspend", alice)
     assert rows(staff, USERS, state="suspended") == ["alice"]
-    assert rows(staff, USERS, state="staff") == ["root"]
+    assert rows(staff, USERS, role="administrator") == ["root"]
 
 
 @pytest.mark.parametrize(
@@ -161,7 +161,7 @@ def test_a_profile_edited_by_staff_is_validated(staff: Client, alice: User) -> N
 
 def test_an_old_invalid_profile_does_not_block_other_edits(staff: Client, alice: User) -> None:
     User.objects.filter(id=alice.id).update(display_name="Al\u202e\nice")  # browsers drop the LF
-    form = {"display_name": "Al\u202eice", "bio": "Writes.", "is_staff": "on"}
+    form = {"display_name": "Al\u202eice", "bio": "Writes.", "role": "administrator"}
     assert staff.post(f"{USERS}{alice.id}/change/", form).status_code == 302
     alice.refresh_from_db()
     assert (alice.bio, alice.is_staff) == ("Writes.", True)
@@ -179,7 +179,7 @@ def moderator(alice: User) -> Client:
 
 
 def test_staff_cannot_make_others_staff(moderator: Client, bob: User) -> None:
-    moderator.post(f"{USERS}{bob.id}/change/", {"is_staff": "on", "is_superuser": "on"})
+    moderator.post(f"{USERS}{bob.id}/change/", {"role": "administrator", "is_staff": "on"})
     bob.refresh_from_db()
     assert (bob.is_staff, bob.is_superuser) == (False, False)
 
@@ -196,7 +196,7 @@ def test_staff_cannot_edit_or_suspend_staff(
     )
 
     said = [str(message) for message in response.context["messages"]]
-    assert sorted(said) == ["1 suspended", "bob: is staff; ask a superuser"]
+    assert sorted(said) == ["1 suspended", "bob: has a role; ask an administrator"]
     assert moderator.get(address).status_code == 200
     assert moderator.post(address, {"bio": "Overruled."}).status_code == 403
     bob.refresh_from_db()
@@ -250,35 +250,11 @@ def test_a_flag_granted_while_the_form_is_open_remains(staff: Client, alice: Use
     assert (alice.is_staff, alice.bio, alice.groups.get()) == (True, "Writes.", group)
 
 
-def test_a_change_of_groups_keeps_the_changes_of_others(staff: Client, alice: User) -> None:
-    old, taken, given, new = (Group.objects.create(name=name) for name in "abcd")
-    alice.groups.set([old, taken])
-    form = open_form(staff, alice)
-    alice.groups.set([old, given])
-    sent = form | {"groups": [str(taken.pk), str(new.pk)]}  # removes `old`, adds `new`
-    assert staff.post(f"{USERS}{alice.id}/change/", sent).status_code == 302
-    assert set(alice.groups.all()) == {given, new}
-
-
-@pytest.mark.parametrize("name", ["groups", "initial-groups"])
-@pytest.mark.parametrize("pk", ["9" * 30, "abc", "-1", "\u0663", ""])
-def test_an_unknown_group_id_is_a_form_error(
-    staff: Client, alice: User, name: str, pk: str
-) -> None:
-    form = open_form(staff, alice)
-    response = staff.post(f"{USERS}{alice.id}/change/", form | {name: [pk]})
-    assert response.status_code == (200 if name == "groups" else 302)
-    assert not alice.groups.exists()
-
-
-def test_the_form_removes_flags_and_groups(staff: Client, alice: User) -> None:
-    User.objects.filter(id=alice.id).update(is_staff=True)
-    alice.groups.add(Group.objects.create(name="moderators"))
-    form = open_form(staff, alice)
-    del form["is_staff"], form["groups"]
-    assert staff.post(f"{USERS}{alice.id}/change/", form).status_code == 302
-    alice.refresh_from_db()
-    assert (alice.is_staff, alice.groups.exists()) == (False, False)
+@pytest.mark.parametrize("role", ["group:nothing", "group:", "staff", "\x00", "9" * 300])
+def test_an_unknown_role_is_a_form_error(staff: Client, alice: User, role: str) -> None:
+    page: Any = staff.post(f"{USERS}{alice.id}/change/", open_form(staff, alice) | {"role": role})
+    assert list(page.context["adminform"].form.errors) == ["role"]
+    assert not User.objects.get(id=alice.id).is_staff
 
 
 def test_a_flag_changed_during_the_request_remains(
@@ -303,7 +279,7 @@ def test_an_action_on_too_many_users_is_refused(
     monkeypatch.setattr("common.admin.MAX_SELECTED", 2)
     chosen = {"action": "suspend", "_selected_action": str(alice.id), "select_across": across}
     staff.post(USERS, chosen)
-    assert "An action changes 2 users at most" in staff.get(USERS).content.decode()
+    assert "An action changes 2 members at most" in staff.get(USERS).content.decode()
     assert not User.objects.filter(suspended_at__isnull=False).exists()
 
     staff.post(f"{USERS}?q=alice", chosen)

@@ -46,7 +46,7 @@ def test_making_somebody_staff_keeps_their_line_breaks(
     root: Client, alice: User, name: str
 ) -> None:
     User.objects.filter(id=alice.id).update(**{name: "Baker\nHamburg"})
-    save(root, alice, open_form(root, alice) | {"is_staff": "on"})
+    save(root, alice, open_form(root, alice) | {"role": "administrator"})
     assert (alice.is_staff, getattr(alice, name)) == (True, "Baker\nHamburg")
 
 

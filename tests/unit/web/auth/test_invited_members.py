@@ -1,6 +1,7 @@
 """A club invites its members, finds them in the admin, and hands the site over."""
 
 import pytest
+from django.contrib.auth.models import Group
 from django.test import Client
 from django.utils import timezone
 
@@ -79,15 +80,20 @@ def test_the_admin_finds_a_member_by_either_name(superuser, query):
     assert "Dora Müller" in page.text
 
 
-@pytest.mark.parametrize("remaining_flags", [{}, {"is_staff": "on"}])
-def test_stepping_down_counts_the_open_invitations(superuser, invitation, remaining_flags):
+@pytest.mark.parametrize("role", ["member", "group:Editors"])
+def test_stepping_down_counts_the_open_invitations(superuser, invitation, role):
+    Group.objects.create(name="Editors")
+    UserFactory.create(is_staff=True, is_superuser=True)
     Invitation.objects.create(created_by="founder", expires_at=timezone.now())
     founder = User.objects.get(username="founder")
 
-    page = superuser.post(f"{USERS}{founder.id}/change/", remaining_flags, follow=True)
+    page = superuser.post(f"{USERS}{founder.id}/change/", {"role": role}, follow=True)
 
     assert "1 open invitation was withdrawn" in page.text
     assert not Invitation.objects.exists()
+    assert page.redirect_chain[-1] == ("/home", 302)
+    assert "You no longer administer this site." in page.text
+    assert "<span>Admin</span>" not in page.text
 
 
 def test_the_link_to_the_admin_follows_the_role(alice, visit):

@@ -54,8 +54,7 @@ def is_in_admin(browser: Client) -> bool:
 
 
 def reset_in_admin(browser: Client, user: User, **form: str) -> Any:
-    form |= {"action": "reset_factors", "_selected_action": str(user.id)}
-    return browser.post("/admin/accounts/user/", form, follow=True)
+    return browser.post(f"/admin/accounts/user/{user.id}/reset_factors/", form, follow=True)
 
 
 @pytest.fixture
@@ -158,7 +157,7 @@ def test_a_superuser_removes_factors_with_a_logged_reason(
     enrol(bob)
     press_continue(browser, alice)
     assert "This field is required" in reset_in_admin(browser, bob, reason=" ").text
-    assert "your own account" in reset_in_admin(browser, alice, reason="lost").text
+    assert reset_in_admin(browser, alice, reason="lost").status_code == 403
 
     reset_in_admin(browser, bob, reason="asked in person")
 
@@ -172,7 +171,7 @@ def test_a_moderator_cannot_remove_factors(alice: User, bob: User, browser: Clie
     User.objects.update(is_superuser=False)
     alice.user_permissions.add(Permission.objects.get(codename="change_user"))
     press_continue(browser, alice)
-    assert "No action selected" in reset_in_admin(browser, bob, reason="lost").text
+    assert reset_in_admin(browser, bob, reason="lost").status_code == 403
     assert User.objects.get(id=bob.id).two_factor
 
 

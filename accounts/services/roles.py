@@ -1,0 +1,69 @@
+"""Changes roles, and keeps the site from losing its last administrator."""
+
+from django.conf import settings
+from django.contrib.auth.models import Group
+
+from accounts import permissions, selectors
+from accounts.models import Identity, User
+from accounts.selectors.roles import (
+    ADMINISTRATOR,
+    GROUP_PREFIX,
+    MEMBER,
+    list_roles,
+    select_administrators,
+)
+from accounts.services.admission import withdraw_unauthorized_invitations
+from common.database.transactions import atomic, lock
+from common.errors import Conflict, Invalid, no_such
+
+
+def set_role(*, user_id: int, role: str) -> int:
+    """Replaces the user's flags, groups and permissions. `MEMBER` removes them all.
+
+    Returns the number of open invitations that it withdrew.
+    """
+    with atomic("accounts"):
+        user = lock_for_role(user_id=user_id, role=role)
+        user.is_staff, user.is_superuser = role != MEMBER, role == ADMINISTRATOR
+        user.save(update_fields=["is_staff", "is_superuser"])
+        group_names = [role.removeprefix(GROUP_PREFIX)] if role.startswith(GROUP_PREFIX) else []
+        user.groups.set(Group.objects.filter(name__in=group_names))
+        user.user_permissions.clear()
+        # Single sign-on takes back only what it gave, and this role comes from an administrator.
+        Identity.objects.filter(user_id=user_id).update(gave_staff=False, gave_group=False)
+        return withdraw_unauthorized_invitations()
+
+
+def lock_for_role(*, user_id: int, role: str) -> User:
+    """Raises unless the user can get the role. The result holds until the transaction ends."""
+    user: User | None = User.objects.local().lock(user_id).get(user_id)
+    if user is None:
+        raise no_such("user")
+    if role not in list_roles():
+        raise Invalid.of_field("role", "does not exist; choose another")
+    if role != ADMINISTRATOR:
+        require_other_administrator(user)
+    if role != MEMBER and user.has_left:
+        raise Conflict("this member has left; readmit them first")
+    if role != MEMBER and not user.is_administrator:
+        permissions.promote.check(
+            needs_factor=settings.ADMIN_TWO_FACTOR,
+            has_factor=selectors.has_factor(user),
+            is_linked=selectors.is_linked(user),
+        )
+    return user
+
+
+def require_other_administrator(user: User) -> None:
+    """Raises `Conflict` if the other members would have no administrator without this user.
+
+    Call it in the transaction that removes the user or the role: after locking the user's row, and
+    before changing it.
+    """
+    if not user.is_administrator or not user.is_active or user.has_left:
+        return
+    lock("accounts", "administrators")  # otherwise two of them could remove each other at once
+    permissions.lose_administrator.check(
+        has_other_administrator=select_administrators().exclude(id=user.id).exists(),
+        has_other_members=User.objects.members().exclude(id=user.id).exists(),
+    )
