@@ -10,7 +10,7 @@
 - `user.2:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
   suspended or has no account;
 - `marks.2:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
-  `/<round>/` follows, and `a` for its author or a digit for each chosen option;
+  `/<round>/` follows, then `a` for its author, and a digit for each chosen option;
 - `relations.2:{feed:{viewer_id}}`: a hash from user ids to flags for the viewer's relation: `f` if
   the viewer follows the user; `b` if either blocks the other; `m` if the viewer mutes the user,
   followed by any expiry as a Unix time; `w` if the viewer has muted words; `r` if the viewer hides
@@ -144,7 +144,7 @@ def mark_of(tweet: Tweet | Marks) -> bytes:
 
 def with_ballot(mark: bytes, ballot: Ballot) -> bytes:
     choices = b"".join(b"%d" % choice for choice in ballot.choices)
-    return b"%b/%d/%b" % (mark, ballot.round, b"a" if ballot.is_author else choices)
+    return b"%b/%d/%b%b" % (mark, ballot.round, b"a" if ballot.is_author else b"", choices)
 
 
 def split_mark(value: bytes | None) -> tuple[bytes | None, Ballot | None]:
@@ -235,6 +235,8 @@ def _parse_entry(entry_id: int, value: bytes) -> Entry | None:
         if checksum.removeprefix(b"p") != b"%d" % crc32(json, crc32(head)):
             return None
         json, _, poll = json.partition(b"\n")
+        if poll and b'"shows_voters":' not in poll:
+            return None  # release 0.5.0 wrote it, and may have dropped the flag that warns voters
         author, quoted, audience = head.split(b"|")
         return Entry(
             int(author),

@@ -27,7 +27,7 @@ def find_ballot(tweet: Tweet, viewer_id: int | None) -> Ballot | None:
 
 
 def may_see_results(poll: Poll, ballot: Ballot) -> bool:
-    if poll.ended:
+    if poll.ended or poll.shows_voters:
         return True
     return not poll.hide_totals and (ballot.is_author or bool(ballot.choices))
 
@@ -45,6 +45,7 @@ def serialize_poll(poll: Poll, ballot: Ballot = NO_BALLOT) -> dict[str, Any]:
         "ended": poll.ended,
         "multiple": poll.multiple,
         "hide_totals": poll.hide_totals,
+        "shows_voters": poll.shows_voters,
         "round": poll.round,
         "choices": list(ballot.choices),
     }

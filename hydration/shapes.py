@@ -261,6 +261,7 @@ class PollSerializer(ShapeSerializer):  # describes `hydration.polls.serialize_p
         Field("ended", FLAG),
         Field("multiple", FLAG, help_text="a voter may choose several options"),
         Field("hide_totals", FLAG, help_text="nobody sees results before the end"),
+        Field("shows_voters", FLAG, help_text="readers see who chose what, and votes can change"),
         Field("round", COUNT, help_text="how often an edit has reset the votes"),
     )
     choices = serializers.ListField(child=serializers.IntegerField(), help_text="your vote")

@@ -165,7 +165,12 @@ class Poll(TypedDict):
     ended: bool
     multiple: bool
     hide_totals: bool
+    shows_voters: NotRequired[bool]  # a server of release 0.5.0 omits it
     round: int
+    choices: list[int]
+
+
+class Voter(User):
     choices: list[int]
 
 

@@ -15,6 +15,7 @@ from operations.json_types import (
     TweetVersion,
     Upload,
     User,
+    Voter,
 )
 
 
@@ -61,6 +62,10 @@ def index_by_name(response: AuthorList) -> dict[str, Author]:
 
 class UserPage(Page):
     users: list[User]
+
+
+class VoterPage(Page):
+    users: list[Voter]
 
 
 class FollowPage(Page):

@@ -124,6 +124,7 @@ PAGES: Mapping[str, Callable[..., HttpResponseBase]] = {
     _TWEET: threads.thread,
     f"{_TWEET}/quotes": tweets.quotes,
     f"{_TWEET}/history": tweets.history,
+    f"{_TWEET}/voters": polls.voters,
 }
 PAGES_WITH_KIND: Mapping[str, tuple[Callable[..., HttpResponseBase], str]] = {
     "drafts": (drafts.overview, "drafts"),
@@ -233,6 +234,7 @@ ACTIONS = {
     "settings/filters/<int:filter_id>/delete": filters.delete,
     "l/<int:list_id>/members/<username:name>": lists.change_member,
     "t/<tweet:tweet_id>/vote": polls.vote,
+    "t/<tweet:tweet_id>/withdraw": polls.withdraw,
     "t/<tweet:tweet_id>/<str:action>": tweets.perform_action,
     f"{_PROFILE}/<str:action>": people.change_relation,
 }

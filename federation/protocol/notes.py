@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict
 from datetime import datetime
-from html import escape
 from typing import NamedTuple
 
 from django.conf import settings
@@ -134,16 +133,15 @@ def _render_content(entry: SharedEntry) -> str:
     ]
     content = html.render_content(tweet.content, entities, site)
     if tweet.poll:
-        options = "".join(f"<br />- {escape(option)}" for option in tweet.poll.options)
-        content += f"<p>Poll: {_render_link(entry, tweet.id)}{options}</p>"
+        options = (f"- {option}" for option in tweet.poll.options)
+        content += html.render_labelled_link("Poll", _url_of(entry, tweet.id), options)
     if tweet.quote_of:
-        content += f"<p>RE: {_render_link(entry, tweet.quote_of)}</p>"
+        content += html.render_labelled_link("RE", _url_of(entry, tweet.quote_of))
     return content
 
 
-def _render_link(entry: SharedEntry, tweet_id: int) -> str:
-    url = escape(entry.remote_uris.get(tweet_id) or f"{settings.SITE_URL}/t/{tweet_id}")
-    return f'<a href="{url}">{url}</a>'
+def _url_of(entry: SharedEntry, tweet_id: int) -> str:
+    return entry.remote_uris.get(tweet_id) or f"{settings.SITE_URL}/t/{tweet_id}"
 
 
 def _serialize_attachment(attachment: Attachment) -> Json:

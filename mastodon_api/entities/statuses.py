@@ -213,7 +213,9 @@ def serialize_poll(tweet: Tweet, viewer_id: str | None) -> Poll:
     }
     if viewer_id is not None:
         entity["own_votes"] = poll["choices"]
-        entity["voted"] = bool(poll["choices"]) or tweet["user_id"] == viewer_id
+        # Apps offer a vote unless `voted` is true, and the author of a secret poll has none.
+        is_barred = tweet["user_id"] == viewer_id and not poll.get("shows_voters")
+        entity["voted"] = bool(poll["choices"]) or is_barred
     return entity
 
 
@@ -239,7 +241,7 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
         "reblogs_count": tweet["num_reposts"],
         "favourites_count": tweet["num_likes"],
         "quotes_count": tweet["num_quotes"],
-        "content": html.render_content(tweet["content"], entities, site),
+        "content": _render_content(tweet, url, site),
         "reblog": None,
         "application": None,
         "account": context.accounts[tweet["user_id"]],
@@ -266,6 +268,14 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
     if is_own and visibility != MENTIONED:
         status["pinned"] = tweet.get("pinned", False)
     return status
+
+
+def _render_content(tweet: Tweet, url: str, site: str) -> str:
+    """Renders the text. A link to the tweet's page follows it for each thing that apps omit."""
+    content = html.render_content(tweet["content"], tweet["entities"], site)
+    if tweet["poll"] and tweet["poll"].get("shows_voters"):
+        content += html.render_labelled_link("Others see your vote", url)
+    return content
 
 
 def _serialize_approval(tweet: Tweet, context: StatusContext) -> QuoteApproval:

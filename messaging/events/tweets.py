@@ -124,7 +124,7 @@ class TweetUnliked(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class PollVoted(Event):
-    """A vote was cast, or was removed because the voter's account was deleted.
+    """A vote was cast, changed or withdrawn, or was removed with the voter's account.
 
     The event omits the chosen options, which only the tweets service knows.
     """

@@ -122,7 +122,7 @@ def test_a_draft_opens_at_the_part_that_was_left_unsaved(
     page.get_by_placeholder("Describe it").fill("Noise")
     expect(page.locator("[name=media_id]")).not_to_have_value("")
     page.locator(".polling summary").click()
-    page.get_by_label("Option 1").fill("Yes")
+    page.get_by_label("Option 1", exact=True).fill("Yes")
     page.get_by_label("Option 2").fill("No")
 
     page.goto("/drafts")  # as by the address bar, so no link saves the part

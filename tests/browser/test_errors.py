@@ -26,7 +26,7 @@ def test_a_refusal_stays_in_the_composer_until_the_next_input(alice: Visitor) ->
     page.goto("/home")
     form.locator("[name=content]").fill("Tea?")
     form.locator(".polling summary").click()
-    form.get_by_label("Option 1").fill("Yes")
+    form.get_by_label("Option 1", exact=True).fill("Yes")
 
     press(page, "Post")
 

@@ -20,7 +20,7 @@ def test_a_vote_shows_results_and_reaches_the_author(
     form = alice.page.locator("form.composer")
     form.locator("[name=content]").fill("What do you drink?")
     form.get_by_title("Poll").click()
-    form.get_by_label("Option 1").fill("Tea")
+    form.get_by_label("Option 1", exact=True).fill("Tea")
     form.get_by_label("Option 2").fill("Coffee")
     form.get_by_label("Allow several choices").set_checked(is_multiple)
     alice.page.reload()
@@ -36,3 +36,42 @@ def test_a_vote_shows_results_and_reaches_the_author(
 
     for visitor in (bob, alice):
         expect(visitor.page.locator("div.poll b")).to_have_text(["0%", "100%"], timeout=LIVE)
+
+
+@pytest.mark.parametrize("has_scripts", [True, False])
+def test_a_date_is_found_with_names_and_a_changed_vote(
+    open_browser: OpenBrowser, has_scripts: bool
+) -> None:
+    alice = open_browser(java_script_enabled=has_scripts).register()
+    page = alice.page
+    page.goto("/compose")
+    form = page.locator("form.composer")
+    form.locator("[name=content]").fill("When do we meet?")
+    form.get_by_title("Poll").click()
+    form.get_by_text("More options").click()
+    for day in range(1, 11):
+        form.get_by_label(f"Option {day}", exact=True).fill(f"Sat {day:02} May")
+    form.get_by_label("Allow several choices").check()
+    form.get_by_label("Show who voted, and allow changes").check()
+    if has_scripts:  # the autosave restores the fields
+        page.reload()
+    expect(form.get_by_label("Option 10")).to_be_visible()
+    form.locator("[name=visibility]").select_option("unlisted")  # other tests share the site
+    form.get_by_role("button", name="Post", exact=True).click()
+    poll = page.locator("div.poll")
+    expect(poll).to_contain_text("Others see your vote", timeout=LIVE)
+
+    poll.get_by_label("Sat 01 May").check()
+    poll.get_by_role("button", name="Vote", exact=True).click()
+    expect(poll.locator("b").first).to_have_text("100%")
+    poll.get_by_label("Sat 01 May").uncheck()
+    poll.get_by_label("Sat 10 May").check()
+    poll.get_by_role("button", name="Change vote").click()
+    expect(poll.locator("b")).to_have_text(["0%"] * 9 + ["100%"])
+
+    poll.get_by_role("link", name="Who voted").click()
+    cells = page.get_by_role("row").filter(has_text=alice.username).get_by_role("cell")
+    expect(cells.last.get_by_label("yes")).to_be_visible()
+    page.get_by_role("link", name="Back").click()
+    poll.get_by_role("button", name="Withdraw vote").click()
+    expect(poll).to_contain_text("0 voters")

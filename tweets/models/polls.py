@@ -4,6 +4,9 @@ from typing import ClassVar
 
 from django.db import models
 
+# The round of a row that only records that its user once voted: see `services.withdraw_vote`.
+WITHDRAWN_ROUND = -1
+
 
 class Vote(models.Model):
     """A user's vote in a poll. Code that writes a vote must hold the tweet's row lock."""

@@ -18,6 +18,7 @@ class PollRequest(TypedDict, total=False):
     expires_in: int  # seconds
     multiple: bool
     hide_totals: bool
+    shows_voters: bool
 
 
 def start_poll(request: PollRequest) -> Poll:
@@ -27,6 +28,7 @@ def start_poll(request: PollRequest) -> Poll:
         expires_at=_after(request.get("expires_in", DEFAULT_SECONDS)),
         multiple=request.get("multiple", False),
         hide_totals=request.get("hide_totals", False),
+        shows_voters=request.get("shows_voters", False),
     )
 
 
@@ -34,6 +36,10 @@ def change_poll(poll: Poll | None, request: PollRequest) -> Poll:
     """Applies an edit, keeping omitted fields. Any change except the expiry resets the votes."""
     if poll is None:
         raise Invalid.of_field("poll", "the tweet has no poll; post a new tweet with one")
+    if request.get("shows_voters", poll.shows_voters) != poll.shows_voters:
+        raise Invalid.of_field("poll", "cannot change `shows_voters`; post a new poll instead")
+    if poll.shows_voters and request.get("hide_totals"):
+        raise Invalid.of_field("poll", "cannot have `hide_totals`, because it shows who voted")
     new_poll = replace(
         poll,
         options=tuple(request["options"]),
@@ -58,9 +64,13 @@ def is_over(poll: Poll) -> bool:
     return poll.ended or poll.expires_at <= timezone.now()
 
 
-def check_vote(poll: Poll, choices: Collection[int]) -> None:
+def check_open(poll: Poll) -> None:
     if is_over(poll):
         raise Conflict("the poll has ended")
+
+
+def check_vote(poll: Poll, choices: Collection[int]) -> None:
+    check_open(poll)
     if max(choices) >= len(poll.options):
         raise Invalid.of_field("choices", f"must be from 0 to {len(poll.options) - 1}")
     if len(choices) > 1 and not poll.multiple:

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from typing import NamedTuple
 
 from django.db.models import Count, Q
 
@@ -11,7 +12,24 @@ from grpc_services.clients import polls
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import MarkKey
 from tweets.models import Tweet, Vote
+from tweets.models.polls import WITHDRAWN_ROUND
 from tweets.rules.polls import is_over
+
+
+class Voter(NamedTuple):
+    user_id: int
+    choices: tuple[int, ...]
+
+    @property
+    def key(self) -> int:
+        return self.user_id
+
+
+def list_voters(tweet_id: int, after_id: int | None, limit: int, *, round: int) -> list[Voter]:
+    """Returns the round's voters in order of id. The caller checks that the poll shows them."""
+    votes = Vote.objects.filter(tweet_id=tweet_id, round=round, user_id__gt=after_id or 0)
+    rows = votes.order_by("user_id").values_list("user_id", "choices")[:limit]
+    return [Voter(user_id, tuple(map(int, choices))) for user_id, choices in rows]
 
 
 def find_choices(
@@ -33,7 +51,9 @@ def list_voter_ids(
     poll = _find_poll(tweet_id)
     if poll is None:
         return Page([], None)
-    of_round = Q(round__lt=poll.round) if were_reset else Q(round=poll.round)
+    of_round = (
+        Q(round__gt=WITHDRAWN_ROUND, round__lt=poll.round) if were_reset else Q(round=poll.round)
+    )
     votes = Vote.objects.filter(of_round, tweet_id=tweet_id, user_id__gt=after_id or 0)
     ids = votes.order_by("user_id").values_list("user_id", flat=True)
     return cut_page(list(ids[: limit + 1]), limit, key=lambda id: id)

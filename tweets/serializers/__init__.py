@@ -60,4 +60,5 @@ from tweets.serializers.tweets import (
     TweetIdQuery,
     VersionsAnswer,
     VoteBody,
+    VotersAnswer,
 )

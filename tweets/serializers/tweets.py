@@ -73,11 +73,21 @@ class PollBody(StrictSerializer):
     )
     multiple = FlagField(required=False, help_text="a voter may choose several options")
     hide_totals = FlagField(required=False, help_text="nobody sees results before the end")
+    # Release 0.5.0 refuses an unknown field in here, so it never posts such a poll as a secret one.
+    shows_voters = FlagField(
+        required=False,
+        help_text="readers see who chose what, and votes can change; no edit changes this",
+    )
 
     def validate_options(self, options: list[str]) -> list[str]:
         if len(set(options)) < len(options):
             raise serializers.ValidationError("must differ from each other")
         return options
+
+    def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
+        if attrs.get("shows_voters") and attrs.get("hide_totals"):
+            raise serializers.ValidationError({"hide_totals": "cannot go with `shows_voters`"})
+        return attrs
 
 
 class VoteBody(StrictSerializer):
@@ -92,6 +102,10 @@ class VoteBody(StrictSerializer):
         required=False,
         min_value=0,
         help_text="the poll's `round` as you read it; the vote is refused if it has changed",
+    )
+    shows_voters = FlagField(
+        required=False,
+        help_text="with false, the vote is refused if the poll shows who voted",
     )
 
 
@@ -266,6 +280,17 @@ class ThreadAnswer(serializers.Serializer[Any]):
 
 class PeopleAnswer(serializers.Serializer[Any]):
     users = UserSerializer(many=True)
+    next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
+
+
+class VoterSerializer(UserSerializer):
+    choices = serializers.ListField(
+        child=serializers.IntegerField(), help_text="positions in the poll's options, from 0"
+    )
+
+
+class VotersAnswer(serializers.Serializer[Any]):
+    users = VoterSerializer(many=True)
     next = serializers.CharField(allow_null=True, help_text="the cursor of the next page")
 
 

@@ -54,6 +54,6 @@ from tweets.services.moderation import (
     remove_for_moderator,
     remove_previews_as_staff,
 )
-from tweets.services.polls import end_polls, remove_votes, repair_polls, vote
+from tweets.services.polls import end_polls, remove_votes, repair_polls, vote, withdraw_vote
 from tweets.services.posting import post_tweet, prune_idempotency_keys, reply
 from tweets.services.reposts import repost, undo_repost

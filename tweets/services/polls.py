@@ -21,7 +21,8 @@ from messaging.events import PollEnded, PollVoted
 from messaging.outbox import publish
 from tweets import permissions, selectors
 from tweets.models import OpenPoll, Tweet, Vote
-from tweets.rules.polls import check_vote, count_vote, is_over
+from tweets.models.polls import WITHDRAWN_ROUND
+from tweets.rules.polls import check_open, check_vote, count_vote, is_over
 from tweets.selectors.polls import recount
 
 # The number of polls that one transaction ends.
@@ -34,37 +35,70 @@ UPDATE tweets_tweet SET poll = change.poll FROM change WHERE tweets_tweet.id = c
 
 
 def vote(
-    *, tweet_id: int, user_id: int, choices: Collection[int], round: int | None = None
+    *,
+    tweet_id: int,
+    user_id: int,
+    choices: Collection[int],
+    round: int | None = None,
+    expects_secrecy: bool = False,
 ) -> TweetRecord:
-    """Votes and returns the tweet's new state. Repeating a vote succeeds; changing it fails.
+    """Votes and returns the tweet's new state. A repost's id refers to the original tweet.
 
-    `round` is the round whose options the voter has read. A repost's id refers to the original
-    tweet.
+    Repeating a vote succeeds. A different vote replaces the first if the poll shows its voters, and
+    fails otherwise. `round` is the round whose options the voter has read. `expects_secrecy` means
+    that the voter saw no warning about names, as on a page that release 0.5.0 rendered.
     """
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.poll is None:
         raise no_such("poll")
-    permissions.vote.check(user_id=user_id, author_id=tweet.user_id)
+    if not tweet.poll.shows_voters:
+        permissions.vote.check(user_id=user_id, author_id=tweet.user_id)
     options = tuple(sorted(set(choices)))
     digits = "".join(map(str, options))
 
     with atomic("tweets"):
-        poll = _polls_of(Tweet.objects.lock([tweet.id])).get(tweet.id)
-        if poll is None:
-            raise no_such("tweet")
+        poll = _lock_poll(tweet.id)
         if poll.round != (tweet.poll.round if round is None else round):
             raise Conflict("the author has changed the poll; read it and vote again")
+        if poll.shows_voters and expects_secrecy:
+            raise Conflict("others see your vote in this poll; read it and vote again")
         row = Vote.objects.filter(tweet_id=tweet.id, user_id=user_id).first()
-        if row is None or row.round != poll.round:
+        old_digits = row.choices if row and row.round == poll.round else ""
+        if poll.shows_voters or not old_digits:
             check_vote(poll, options)
+        elif old_digits != digits:
+            raise Conflict("you have already voted in this poll")
+        if old_digits != digits:
             row = row or Vote(tweet_id=tweet.id, user_id=user_id)
             row.choices, row.round = digits, poll.round
             row.save()
+            if old_digits:
+                poll = count_vote(poll, tuple(map(int, old_digits)), -1)
             poll = count_vote(poll, options, +1)
             _save_votes({tweet.id: poll}, user_id)
-        elif row.choices != digits:
-            raise Conflict("you have already voted in this poll")
     return replace(tweet, poll=poll, choices=options)
+
+
+def withdraw_vote(*, tweet_id: int, user_id: int) -> TweetRecord:
+    """Removes the user's vote, if any, from an open poll that shows its voters."""
+    tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
+    if tweet.poll is None:
+        raise no_such("poll")
+
+    with atomic("tweets"):
+        poll = _lock_poll(tweet.id)
+        if not poll.shows_voters:
+            raise Conflict("a vote in a secret poll is final")
+        check_open(poll)
+        rows = Vote.objects.filter(tweet_id=tweet.id, user_id=user_id, round=poll.round)
+        if row := rows.first():
+            if poll.round:  # the user's notification of a reset is valid only while a row exists
+                rows.update(choices="", round=WITHDRAWN_ROUND)
+            else:
+                rows.delete()
+            poll = count_vote(poll, tuple(map(int, row.choices)), -1)
+            _save_votes({tweet.id: poll}, user_id)
+    return replace(tweet, poll=poll, choices=())
 
 
 def remove_votes(user_id: int, tweet_ids: Collection[int]) -> None:
@@ -129,6 +163,13 @@ def _end(tweet_ids: Collection[int]) -> None:
         publish(*events, service="tweets")
     for poll in ended_polls.values():
         POLL_END_LAG.observe((now - poll.expires_at).total_seconds())
+
+
+def _lock_poll(tweet_id: int) -> Poll:
+    poll = _polls_of(Tweet.objects.lock([tweet_id])).get(tweet_id)
+    if poll is None:
+        raise no_such("tweet")
+    return poll
 
 
 def _polls_of(tweets: Mapping[int, Tweet]) -> dict[int, Poll]:

@@ -18,17 +18,21 @@ def read_poll(form: Mapping[str, Any]) -> Json | None:
     if not options:
         return None
     poll: Json = {"options": options} | {name: bool(form.get(f"poll_{name}")) for name in _FLAGS}
+    if form.get("poll_shows_voters"):  # never sent as false, because an older server refuses it
+        poll["shows_voters"] = True
     if seconds := form.get("poll_expires_in"):
         poll["expires_in"] = int(seconds) if seconds.isdecimal() and len(seconds) < 10 else seconds
     return poll
 
 
 def check_poll(poll: Json | None) -> None:
-    """Rejects too few or duplicate options, with friendlier messages than the API's."""
+    """Rejects the usual mistakes, with friendlier messages than the API's."""
     if poll and len(poll["options"]) < MIN_POLL_OPTIONS:
         raise Invalid.of_field("poll", f"a poll needs at least {MIN_POLL_OPTIONS} options")
     if poll and len(set(poll["options"])) < len(poll["options"]):
         raise Invalid.of_field("poll", "the options of a poll must differ")
+    if poll and poll.get("shows_voters") and poll["hide_totals"]:
+        raise Invalid.of_field("poll", "a poll that shows who voted cannot hide its results")
 
 
 def editable_poll(tweet: Tweet) -> Json | None:
@@ -37,7 +41,8 @@ def editable_poll(tweet: Tweet) -> Json | None:
     if not poll or poll["ended"]:
         return None
     options = [option["text"] for option in poll["options"]]
-    return {"options": options} | {name: poll[name] for name in _FLAGS}
+    fields: Json = {"options": options} | {name: poll[name] for name in _FLAGS}
+    return fields | {"shows_voters": True} if poll.get("shows_voters") else fields
 
 
 def count_lost_voters(tweet: Tweet, new_poll: Json | None, *, is_new_question: bool) -> int:
@@ -46,6 +51,6 @@ def count_lost_voters(tweet: Tweet, new_poll: Json | None, *, is_new_question: b
     if not (tweet["poll"] and current_poll and new_poll):
         return 0
     is_changed = is_new_question or any(
-        new_poll.get(name) != current_poll[name] for name in current_poll
+        new_poll.get(name) != current_poll[name] for name in ("options", *_FLAGS)
     )
     return tweet["poll"]["num_voters"] if is_changed else 0

@@ -36,3 +36,18 @@ def let_expire(tweet_id: int) -> None:
     assert poll
     Tweet.objects.filter(id=tweet_id).update(poll=polls.dump(replace(poll, expires_at=now)))
     OpenPoll.objects.filter(tweet_id=tweet_id).update(expires_at=now)
+
+
+def read_voters(viewer: Person, tweet_id: int) -> dict[str, list[int]]:
+    """Returns the choices on the first page of voters, by username."""
+    users = viewer.client.get(f"/tweet/{tweet_id}/voters").json()["users"]
+    return {user["username"]: user["choices"] for user in users}
+
+
+def prepare_poll(row: str, tweet_id: int) -> dict[str, Any]:
+    """Gives the poll names if the visibility table's row needs them. Returns a vote's fields."""
+    if row in ("DELETE /tweet/<tweet_id>/vote", "GET /tweet/<tweet_id>/voters"):
+        poll = polls.load(Tweet.objects.get(id=tweet_id).poll)
+        assert poll
+        Tweet.objects.filter(id=tweet_id).update(poll=polls.dump(replace(poll, shows_voters=True)))
+    return {"choices": [0]} if row == "POST /tweet/<tweet_id>/vote" else {}

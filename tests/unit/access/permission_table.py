@@ -111,6 +111,8 @@ DELETE  /tweet/<tweet_id>/link-preview                      401     200    403  
 DELETE  /tweet/<tweet_id>                                   401     200    403    401        403
 POST    /tweet/<tweet_id>/reply                             401     200    200    401        200
 POST    /tweet/<tweet_id>/vote                              401     403    200    401        200
+DELETE  /tweet/<tweet_id>/vote                              401     409    409    401        409
+GET     /tweet/<tweet_id>/voters                            401     404    404    401        404
 POST    /tweet/<tweet_id>/like                              401     200    200    401        200
 DELETE  /tweet/<tweet_id>/like                              401     200    200    401        200
 POST    /tweet/<tweet_id>/repost                            401     200    200    401        200
@@ -227,6 +229,8 @@ GET     /tweet/<tweet_id>                                   404     401    404  
 DELETE  /tweet/<tweet_id>                                   401     401    404    401        404
 POST    /tweet/<tweet_id>/reply                             401     401    404    401        404
 POST    /tweet/<tweet_id>/vote                              401     401    404    401        404
+DELETE  /tweet/<tweet_id>/vote                              401     401    404    401        404
+GET     /tweet/<tweet_id>/voters                            401     401    404    401        404
 POST    /tweet/<tweet_id>/like                              401     401    404    401        404
 DELETE  /tweet/<tweet_id>/like                              401     401    200    401        200
 POST    /tweet/<tweet_id>/repost                            401     401    404    401        404

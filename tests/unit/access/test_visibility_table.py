@@ -23,6 +23,7 @@ from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.features.drafts import refer_to
 from tests.support.features.moderation import report_tweet
 from tests.support.features.notifications import add_mention, add_request
+from tests.support.features.polls import prepare_poll
 from tests.support.features.redis_lists import put
 from tests.support.features.uploads import make_image
 from tests.support.fixture_types import SignIn
@@ -338,8 +339,7 @@ def act(row: str, api: APIClient, tweet: Tweet) -> str:
     body: Any = {"content": "hi"} if method == "PATCH" or path in WITH_CONTENT else {}
     if row.endswith(": quote_of"):
         body["quote_of"] = str(tweet.id)
-    if path.endswith("/vote"):
-        body["choices"] = [0]
+    body |= prepare_poll(row, tweet.id)
     if path.endswith("/policy"):
         body = {"quote_policy": "everyone"}
     send = getattr(api, method.lower())

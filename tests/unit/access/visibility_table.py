@@ -58,6 +58,8 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
     POST   /tweet/<tweet_id>/like
     POST   /tweet/<tweet_id>/bookmark
     POST   /tweet/<tweet_id>/mute
+    DELETE /tweet/<tweet_id>/vote
+    GET    /tweet/<tweet_id>/voters
 
 !!!! puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----      401
     POST   /tweet/<tweet_id>/vote

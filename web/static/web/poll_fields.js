@@ -1,4 +1,7 @@
-const fieldsOf = (container) => [...container.querySelectorAll(".poll-fields [name]")];
+// An autosave lists the values by position. Release 0.5.0 lacked these fields, so they come last.
+const NEWER_FIELDS = ".more-options *, [name=poll_shows_voters]";
+const fieldsOf = (container) =>
+  [...container.querySelectorAll(".poll-fields [name]")].sort((a, b) => a.matches(NEWER_FIELDS) - b.matches(NEWER_FIELDS));
 const propertyOf = (field) => (field.type === "checkbox" ? "checked" : "value");
 
 // Returns the values for the autosave, or undefined without a poll.
@@ -10,9 +13,11 @@ export function readPoll(container) {
 // Takes the result of `readPoll`. Without `values`, it removes the poll.
 export function fillPoll(container, values) {
   fieldsOf(container).forEach((field, index) => {
-    if (values || !field.options) field[propertyOf(field)] = values ? values[index] : "";
+    if (values || !field.options) field[propertyOf(field)] = values?.[index] ?? "";
   });
   container.querySelector(".polling").open = Boolean(values);
+  const more = container.querySelector(".more-options");
+  more.open = [...more.querySelectorAll("input")].some(({ value }) => value);
 }
 
 document.addEventListener("click", ({ target }) => {

@@ -98,6 +98,16 @@ def test_a_poll_and_a_quote_become_text_and_links(fediverse, peer, bob, sign_in,
     assert f"{SITE_URL}/t/{poll_id}</a><br />- &lt;tea&gt;<br />- coffee" in poll
 
 
+def test_a_poll_with_names_leaves_as_text_without_its_voters(fediverse, peer, bob, sign_in, post):
+    poll_id = post("When?", poll={"options": ["May", "June"], "shows_voters": True})
+    assert sign_in(bob).post(f"/tweet/{poll_id}/vote", {"choices": [1]}).status_code == 200
+    fediverse.run()
+
+    [note] = (create["object"] for create in peer.take())
+    assert note["type"] == "Note"
+    assert note["content"].endswith(f"/t/{poll_id}</a><br />- May<br />- June</p>")
+
+
 def test_a_repost_leaves_only_with_the_consent_of_the_author(
     fediverse, peer, bob, sign_in, as_alice, post
 ):

@@ -6,6 +6,7 @@ from functools import partial
 from pathlib import Path
 
 import pytest
+from django.core.management import call_command
 from django.utils import timezone
 
 from accounts.models import User
@@ -91,3 +92,26 @@ def test_a_poll_ends_on_time_although_every_process_was_killed(
     # On a busy machine, starting a process alone may take longer.
     assert due <= ended < max(due + timedelta(seconds=2), back + timedelta(seconds=1))
     assert totals(read_poll(Person(bob), id)) == [1, 0, 0]
+
+
+def test_concurrent_changes_leave_exact_counts(alice: User) -> None:
+    """Two connections for each voter change and withdraw the vote."""
+    author = Person(alice)
+    id = ask(author, shows_voters=True, multiple=True)
+
+    def change(voter: Person, choice: int) -> list[int]:
+        responses = [
+            vote(voter, id, choice),
+            voter.client.delete(f"/tweet/{id}/vote"),
+            vote(voter, id, choice, 2),
+        ]
+        return [response.status_code for response in responses]
+
+    users = UserFactory.create_batch(4)
+    statuses = run_concurrently(
+        [partial(change, Person(user), choice) for user in users for choice in (0, 1)]
+    )
+
+    assert statuses == [[200] * 3] * 8
+    call_command("audit", wait=0, only=["polls"])
+    assert read_poll(author, id)["options"][2]["num_votes"] == Vote.objects.count() == 4

@@ -103,7 +103,7 @@ def test_bad_polls_are_refused(author: Person) -> None:
     def post(poll: Any) -> Any:
         return author.client.post("/tweet", {"content": "?", "poll": poll})
 
-    for others in ([], ["a "], [" "], ["b\nc"], ["b\0"], ["b" * 51], list("bcde")):
+    for others in ([], ["a "], [" "], ["b\nc"], ["b\0"], ["b" * 51], list("bcdefghijk")):
         assert_refused(post({"options": ["a", *others]}), 422, "poll")
     for seconds in (0, 10**15):
         assert_refused(post({"options": OPTIONS, "expires_in": seconds}), 422, "poll")
