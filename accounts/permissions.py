@@ -27,6 +27,9 @@ class Account(Protocol):
     def is_active(self) -> bool:
         """Whether the account is not suspended."""
 
+    @property
+    def has_left(self) -> bool: ...
+
 
 # Accounts
 
@@ -59,6 +62,12 @@ def reset_password(*, has_trusted_email: bool, is_unused: bool) -> Decision:
 
 
 @Rule
+def get_access(account: Account) -> Decision:
+    """Refuses every session, app and appeal to somebody who has left."""
+    return not account.has_left or Unauthenticated("this account has left the site")
+
+
+@Rule
 def log_in(account: Account) -> Decision:
     """Decides whether a user who gave the correct password may log in."""
     return account.is_active or Unauthenticated(SUSPENDED_MESSAGE)
@@ -73,7 +82,7 @@ def log_in_suspended(account: Account) -> Decision:
 @Rule
 def use_account(account: Account | None) -> Decision:
     """Requires an active account. An access token can outlive its account by some minutes."""
-    if account is None or not account.is_active:
+    if account is None or not account.is_active or account.has_left:
         return Unauthenticated("the session has ended; log in again")
     return True
 
@@ -267,6 +276,12 @@ def follow(*, blocking: bool) -> Decision:
 
 
 @Rule
+def follow_anew(target: Account) -> Decision:
+    """Keeps the followers-only tweets of somebody who has left from new readers."""
+    return not target.has_left or Invalid.of_field("following_id", "has left the site")
+
+
+@Rule
 def follow_across_servers(*, is_remote: bool, target_federates: bool) -> Decision:
     """Lets remote people follow the users who share with other servers."""
     return not is_remote or target_federates or no_such("user")
@@ -339,6 +354,11 @@ def count_waiting(*, is_staff: bool) -> Decision:
 
 
 @Rule
+def notify_everybody(*, is_moderator: bool, is_author: bool) -> Decision:
+    return (is_moderator and is_author) or Forbidden("only moderators do this, for their own posts")
+
+
+@Rule
 def grant_privileges(*, by_superuser: bool) -> Decision:
     """Decides whether a user may change roles."""
     return by_superuser
@@ -363,6 +383,12 @@ def manage(*, by_superuser: bool, target_is_staff: bool) -> Decision:
     if may_moderate(by_superuser=by_superuser, target_is_staff=target_is_staff):
         return True
     return Forbidden("has a role; ask an administrator")
+
+
+@Rule
+def change_membership(*, may_manage: bool) -> Decision:
+    """Lets those who may suspend an account mark it as left, and readmit it."""
+    return may_manage or Forbidden("you may not change this account")
 
 
 @Rule

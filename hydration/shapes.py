@@ -121,6 +121,9 @@ class UserSerializer(ShapeSerializer):
     relation = RelationSerializer(required=False, help_text=_SIGNED_IN_HELP)
     email = serializers.EmailField(required=False, help_text="only for the user itself")
     messages_from = serializers.CharField(required=False, help_text="only for the user itself")
+    left = serializers.BooleanField(
+        required=False, help_text="only if the user has left the site; their tweets stay"
+    )
     renamed_at = serializers.DateTimeField(
         required=False, help_text="only for 30 days after a change of the username"
     )
@@ -155,6 +158,8 @@ def serialize_user(user: User, *, relation: Relation | None = None) -> Json:
     data = serialize_shape(USER, user)
     if user.url:
         data["url"] = user.url
+    if user.left_at:
+        data["left"] = True
     if user.renamed_at:
         data["renamed_at"] = format_time(user.renamed_at)
     if relation is None:

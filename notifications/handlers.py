@@ -15,6 +15,7 @@ from common.observability.metrics import NOTIFICATION_LAG
 from grpc_services.clients import accounts
 from messaging.events import (
     BellSliced,
+    BroadcastSliced,
     ChatRead,
     DomainBlockChanged,
     DraftFailed,
@@ -70,6 +71,12 @@ def notify_of_posts(events: Sequence[TweetCreated]) -> None:
 def ring_more_bells(events: Sequence[BellSliced]) -> None:
     for event in events:
         services.handle_bell_slice(event)
+
+
+def notify_of_broadcasts(events: Sequence[BroadcastSliced]) -> None:
+    """Uses the kind of the bell, so that a member who has the bell gets only one notification."""
+    for event in events:
+        services.refresh(Key(id, "post", event.tweet_id, event.author_id) for id in event.user_ids)
 
 
 def notify_of_edits(events: Sequence[TweetEdited]) -> None:
@@ -330,4 +337,8 @@ WORKER = Worker(
     batch=BATCH_SIZE,
     sorts_by_type=True,
     periodic=("notifications.services.pushing.send_pushes",),
+)
+# This queue is separate, because a worker of 0.5.0 would turn its events into dead letters.
+BROADCASTS = Worker(
+    queue="broadcasts", handlers={"broadcast.sliced": notify_of_broadcasts}, batch=1
 )

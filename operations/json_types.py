@@ -64,6 +64,7 @@ class User(UserSummary):
     relation: NotRequired[Relation]
     email: NotRequired[str]
     messages_from: NotRequired[str]
+    left: NotRequired[bool]
     renamed_at: NotRequired[str]
     reply_policy: NotRequired[str]
     quote_policy: NotRequired[str]

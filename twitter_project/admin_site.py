@@ -17,9 +17,10 @@ from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.template.response import TemplateResponse
-from django.urls import reverse
+from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.functional import SimpleLazyObject
+from django.utils.module_loading import import_string
 
 from accounts import selectors, services
 from accounts.models import User
@@ -143,6 +144,13 @@ class Site(AdminSite):
         if is_continued and request.method == "POST":
             admin_login.log_out_of_pages(request, response, user)
         return response
+
+    def get_urls(self) -> list[Any]:
+        notify = self.admin_view(import_string("accounts.admin.broadcasts.notify_everybody"))
+        return [
+            path("notify/<str:tweet_id>/", notify, name="notify_everybody"),
+            *super().get_urls(),
+        ]
 
     def admin_view(self, view: View, cacheable: bool = False) -> View:
         return super().admin_view(_in_readers_zone(_refuse_bad_ids(view)), cacheable)

@@ -18,7 +18,15 @@ def choose(request: Request) -> str:
     return FOLLOWING if choice == FOLLOWING else EVERYBODY
 
 
+def pin(request: Request, tab: str) -> None:
+    """Adds the tab to the next page's URL, because another window may change the cookie."""
+    if tab:
+        query = request.GET.copy()
+        query["tab"] = tab
+        request.GET = query  # type: ignore[assignment]  # the stubs want an immutable one
+
+
 def remember(request: Request, response: HttpResponse, tab: str) -> None:
-    """Stores the choice of a visitor who has pressed a tab. Loading more posts is no choice."""
-    if tab and request.GET.get("tab") == tab and not is_partial(request):
+    """Stores the tab of a whole page. Loading more posts is no choice."""
+    if tab and request.COOKIES.get(_COOKIE) != tab and not is_partial(request):
         response.set_cookie(_COOKIE, tab, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")

@@ -225,6 +225,7 @@ ACTIONS = {
     "settings/email/pending": emails.pending,
     "settings/notifications/renew": push.renew,
     "settings/notifications/mail": unread_mail.save,
+    "settings/notifications/broadcasts": unread_mail.save_for_broadcasts,
     "notifications/requests/<int:request_id>/<str:action>": notification_requests.decide,
     "settings/sessions/<int:session_id>/end": account.end_session,
     "settings/security/passkeys/options": security.passkey_options,

@@ -41,7 +41,7 @@ If it was not you, change the password with which you log in, and check your sec
 If you cannot log in, write to us: {url}/about/contact"""
 
 # The subject and the paragraphs of each kind of mail. Anybody can have mail sent to any address, so
-# the username is the only user-supplied text in them.
+# the username is the only user-supplied text in them. A moderator's `broadcast` is the exception.
 TEXTS: Mapping[str, tuple[str, ...]] = {
     "reset": (
         "A new password for {site}",
@@ -181,6 +181,13 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         _MESSAGES_TEXT,
         _MENTIONS_TEXT,
         _UNSUBSCRIBE_TEXT,
+    ),
+    "broadcast": (
+        "A post for everybody on {site}, from @{author}",
+        "@{author} wrote:",
+        "{text}",
+        "Open the post: {url}/t/{tweet_id}",
+        "A moderator has notified all members of this post. Stop such e-mails:\n{unsubscribe_url}",
     ),
     "auto_deletion": (
         "Your old posts on {site} will be deleted",

@@ -18,6 +18,8 @@ class QueuedMail(models.Model):
     # null for a refused application
     user_id = models.BigIntegerField(null=True, db_index=True)
     username = models.CharField(max_length=MAX_LENGTH)
+    # the tweet of a `Broadcast`
+    tweet_id = models.BigIntegerField(null=True)
     created_at = models.DateTimeField(default=timezone.now, db_index=True)
     # the earliest time at which a relay sends it
     try_at = models.DateTimeField(default=timezone.now, db_index=True)

@@ -17,6 +17,8 @@ class Preferences(models.Model):
     language = models.CharField(max_length=3, blank=True, default="")
     # false keeps the user out of others' suggestions, and their tweets out of the trends
     discoverable = models.BooleanField(default=True)
+    # whether *Notify everybody* also sends the user a mail
+    mails_broadcasts = models.BooleanField(default=True, db_default=True)
     # the ids of dismissed suggestions, separated by spaces, newest first
     dismissed_ids = models.TextField(blank=True, default="", db_default="")
     # The read position in the feed: the last entry read, a version that each update increments, and

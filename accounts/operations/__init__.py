@@ -90,6 +90,7 @@ from accounts.operations.preferences import (
     get_preferences,
     list_featured_tags,
     save_position,
+    stop_broadcast_mail,
     unfeature_tag,
     update_preferences,
 )

@@ -4,15 +4,18 @@ They cover `discoverable`, posting defaults, the read position in the feed, and 
 """
 
 from accounts import selectors, serializers, services
+from accounts.serializers.preferences import UnsubscribeBody
+from accounts.services import broadcasts
 from common.errors import Invalid, NotFound
 from common.text.folding import fold
 from common.text.tags import require_hashtag
 from common.times import format_time
+from common.tokens.unsubscribe_links import BROADCASTS, read_unsubscribe_link
 from grpc_services.clients.accounts import User
 from grpc_services.domain.constants import FOLLOWERS, PUBLIC, narrowest
 from hydration.shapes import Json, serialize_user
 from operations import responses
-from operations.declaring import OptionalAuth, SignedIn, operation
+from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
 
 
 @operation("GET", internal=True, scope="read")
@@ -42,6 +45,12 @@ def _serialize_preferences(user: User, preferences: Json) -> Json:
 def update_preferences(caller: SignedIn, /, **changes: str | bool | None) -> None:
     values = {name: value for name, value in changes.items() if value is not None}
     services.update_preferences(user_id=caller.viewer_id, **values)
+
+
+# It has no rate limit, because a mail provider sends all its users' requests from few IP addresses.
+@operation("POST", internal=True, body=UnsubscribeBody, is_counted=False)
+def stop_broadcast_mail(caller: NoToken, link: str) -> None:
+    broadcasts.stop_broadcast_mail(user_id=read_unsubscribe_link(link, BROADCASTS))
 
 
 @operation("GET", internal=True, scope="read")

@@ -56,6 +56,7 @@ def _serialize_profile(user: User) -> Row:
         "id": str(user.id),
         **{name: getattr(user, name) for name in _PROFILE_FIELDS},
         **({"federates": user.is_sharing} if settings.FEDERATES else {}),
+        **({"left_at": user.left_at} if user.has_left else {}),
         **({"identity": identity} if identity else {}),
         "last_seen_on": user.last_login and user.last_login.date().isoformat(),
         "former_usernames": FormerUsername.list_held_by(user.id),
@@ -121,6 +122,7 @@ def _serialize_preferences(preferences: Preferences) -> Row:
     read_id = preferences.read_entry_id and str(preferences.read_entry_id)
     return {
         "defaults": data | {"visibility": preferences.visibility},
+        "mails_broadcasts": preferences.mails_broadcasts,
         "last_read_id": read_id,
         "dismissed_suggestions": list(map(str, preferences.dismissed)),
     }

@@ -112,7 +112,9 @@ def _filter_candidates(
     undiscoverable_ids = find_undiscoverable([id for id, _ in candidates])
     suggestions: dict[int, Suggestion] = {}
     for id, friend_ids in candidates:
-        if id not in users or id in suggestions or id in undiscoverable_ids or users[id].limited:
+        if id not in users or id in suggestions or id in undiscoverable_ids:
+            continue
+        if users[id].limited or users[id].left_at:
             continue
         reveals_hidden_follow = bool(friend_ids) and (
             id in hiding_ids or hiding_ids.issuperset(friend_ids)

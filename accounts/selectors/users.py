@@ -30,7 +30,7 @@ _BY_HANDLE_SQL = f"{_ACTIVE_SQL} AND handle IS NOT NULL AND lower(handle) = %(na
 _DEFAULT_PREFERENCES = {
     field.name: field.get_default()
     for field in models.Preferences._meta.concrete_fields
-    if field.name in ("visibility", "sensitive", "language", "discoverable")
+    if field.name in ("visibility", "sensitive", "language", "discoverable", "mails_broadcasts")
 }
 _WITH_PREFERENCES_SQL = f"""
 SELECT {", ".join([*_PUBLIC_COLUMNS, *_DEFAULT_PREFERENCES])}
@@ -172,6 +172,11 @@ def find_deleted_user_ids(user_ids: Collection[int]) -> set[int]:
         "accounts", _HIDDEN_SQL.format(is_visible="true"), [(id,) for id in user_ids]
     )
     return {id for (id,) in rows}
+
+
+def find_left_ids(user_ids: Collection[int]) -> set[int]:
+    rows = models.User.objects.filter(id__in=user_ids, left_at__isnull=False)
+    return set(rows.values_list("id", flat=True))
 
 
 def get_accounts(user_ids: Collection[int]) -> list[models.User]:

@@ -20,6 +20,11 @@ class PreferencesBody(StrictSerializer):
     sensitive = FlagField(required=False)
     language = LanguageField(required=False, allow_blank=True)
     discoverable = FlagField(required=False)
+    mails_broadcasts = FlagField(required=False)
+
+
+class UnsubscribeBody(StrictSerializer):
+    link = TextField(max_length=200)
 
 
 class PositionBody(StrictSerializer):

@@ -11,7 +11,7 @@ from typing import TypeVar
 from django.conf import settings
 from django.utils import timezone
 
-from accounts.mail import texts
+from accounts.mail import broadcast, texts
 from accounts.mail.delivery import Outcome
 from accounts.models import LastUnreadMail, QueuedMail, ResetRequest, User
 from accounts.selectors.auth.identities import find_expired_ids
@@ -93,6 +93,10 @@ def send_mails() -> None:
 
 
 def _send(mail: QueuedMail) -> Outcome:
+    if User.objects.filter(id=mail.user_id or 0, left_at__isnull=False).exists():
+        return Outcome.DONE
+    if mail.kind == broadcast.KIND:
+        return broadcast.send(mail)
     if mail.kind in UNREAD_KINDS.values():
         return _send_unread(mail)
     purpose = texts.LINKING if mail.kind == "linking" else texts.CONFIRMING
@@ -101,7 +105,7 @@ def _send(mail: QueuedMail) -> Outcome:
 
 
 def _send_unread(mail: QueuedMail) -> Outcome:
-    """Drops the mail if it is outdated, or if its user is suspended, unconfirmed or has left."""
+    """Drops the mail if it is outdated, or if its user is suspended, unconfirmed or expired."""
     user = User.objects.active().filter(id=mail.user_id or 0).first()
     is_outdated = mail.created_at < timezone.now() - _UNREAD_LIFETIME
     if user is None or not user.has_trusted_email or is_outdated or find_expired_ids([user.id]):

@@ -8,6 +8,7 @@ from accounts.models import (
     AnnouncementRead,
     AppCode,
     Block,
+    Broadcast,
     DomainBlock,
     DomainChange,
     FeaturedTag,
@@ -46,6 +47,7 @@ UNCOUNTED_TABLES: list[tuple[type[Model], str, str]] = [
     *((model, "user_id", "id") for model in (Filter, PeopleList, ListMember, Grant)),
     *((model, "user_id", "id") for model in (FilterGroup, FeaturedTag, Passkey)),
     (RecoveryCode, "user_id", "user_id"),
+    (Broadcast, "user_id", "tweet_id"),
     (Preferences, "user_id", "user_id"),
     (AnnouncementRead, "user_id", "announcement_id"),
     (AppCode, "user_id", "expires_at"),  # this table is small, as codes expire within minutes

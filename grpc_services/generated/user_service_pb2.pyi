@@ -44,6 +44,7 @@ class UserStruct(_message.Message):
     REPLY_POLICY_FIELD_NUMBER: _builtins.int
     QUOTE_POLICY_FIELD_NUMBER: _builtins.int
     RENAMED_AT_MS_FIELD_NUMBER: _builtins.int
+    LEFT_AT_MS_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     username: _builtins.str
     display_name: _builtins.str
@@ -74,6 +75,8 @@ class UserStruct(_message.Message):
     quote_policy: _builtins.str
     renamed_at_ms: _builtins.int
     """set for 30 days after a change of the username"""
+    left_at_ms: _builtins.int
+    """set while the user is marked as left"""
     @_builtins.property
     def fields(self) -> _containers.RepeatedCompositeFieldContainer[Global___ProfileFieldStruct]: ...
     def __init__(
@@ -101,10 +104,11 @@ class UserStruct(_message.Message):
         reply_policy: _builtins.str | None = ...,
         quote_policy: _builtins.str | None = ...,
         renamed_at_ms: _builtins.int = ...,
+        left_at_ms: _builtins.int = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "quote_policy", b"quote_policy", "renamed_at_ms", b"renamed_at_ms", "reply_policy", b"reply_policy", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "left_at_ms", b"left_at_ms", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "quote_policy", b"quote_policy", "renamed_at_ms", b"renamed_at_ms", "reply_policy", b"reply_policy", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__quote_policy: _TypeAlias = _typing.Literal["quote_policy"]  # noqa: Y015
     _WhichOneofArgType__quote_policy: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy"]  # noqa: Y015
@@ -1278,7 +1282,7 @@ class FindHiddenReq(_message.Message):
     with_limited: _builtins.bool
     """adds the limited users, whom search and trends leave out"""
     with_expired: _builtins.bool
-    """adds the users whose single sign-on has expired"""
+    """adds the users who have left, or whose single sign-on has expired"""
     @_builtins.property
     def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
     def __init__(

@@ -16,6 +16,7 @@ from messaging.events.slices import (
     AuthorCheckDeferred,
     AuthorSliced,
     BellSliced,
+    BroadcastSliced,
     BuildDeferred,
     EditSliced,
     EntryRemovalSliced,

@@ -179,6 +179,17 @@ class RenamingSliced(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class BroadcastSliced(Event):
+    """Tells the notifications service to notify these members of a moderator's tweet."""
+
+    routing_key = "broadcast.sliced"
+    tweet_id: int
+    author_id: int
+    user_ids: tuple[int, ...]
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class BellSliced(Event):
     """Tells the notifications service to notify more followers who have switched on the bell."""
 

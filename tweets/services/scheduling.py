@@ -64,11 +64,14 @@ def _post_batch(due_drafts: Sequence[Draft]) -> None:
     user_ids = {draft.user_id for draft in due_drafts}
     absent_ids = accounts.find_hidden(user_ids, with_expired=True).user_ids
     expired_ids = absent_ids - accounts.find_hidden(absent_ids).user_ids
+    left_ids = {id for id, user in accounts.get_users(expired_ids).items() if user.left_at}
     deleted_ids = accounts.find_deleted(absent_ids)
     authors = load_people(user_ids - absent_ids, viewer_id=None)
     for draft in due_drafts:
         if draft.user_id in deleted_ids:
             saving.remove_drafts_of(draft.user_id)
+        elif draft.user_id in left_ids:
+            _fail(draft, "your account was marked as left at that time")
         elif draft.user_id in expired_ids:
             _fail(draft, "your single sign-on had expired at that time")
         elif draft.user_id in absent_ids:

@@ -6,6 +6,7 @@ from . import tls
 from .addresses import check_one_host, check_url
 from .environment import TLS_CA_FILE, env
 from .federation import FEDERATION
+from .http import MEMBERS_ONLY
 from .single_sign_on import OIDC_ISSUER
 
 RABBITMQ_URL: str | None = env.str("RABBITMQ_URL", None)
@@ -96,5 +97,8 @@ if FEDERATION != "off":
     PERIODIC["tweets"].append("tweets.services.remote_pruning.prune_remote_posts")
     PERIODIC["media"] = ["media.services.evicting.evict_oldest"]
     PERIODIC["accounts"].append("accounts.services.apply_domain_changes")
+if MEMBERS_ONLY:
+    WORKERS["notifications.broadcasts"] = "notifications.handlers.BROADCASTS"
+    PERIODIC["accounts"].append("accounts.services.broadcasts.send_broadcasts")
 if OIDC_ISSUER:
     PERIODIC["accounts"].append("accounts.services.expire_identities")

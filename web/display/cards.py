@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from typing import Literal, NamedTuple
 
 import orjson
+from django.conf import settings
 from django.template.loader import get_template
 from markupsafe import Markup
 
@@ -29,11 +30,13 @@ class _Role(NamedTuple):
 
     is_own: bool = False
     quotes_viewer: bool = False
+    members_only: bool = False  # it is part of the key, because it changes the menu
 
 
 def _role_of(viewer_id: int | None, tweet: Tweet) -> _Role:
     id, quoted = str(viewer_id), tweet.get("quoted")
-    return _Role(tweet["user_id"] == id, quoted is not None and quoted["user_id"] == id)
+    quotes_viewer = quoted is not None and quoted["user_id"] == id
+    return _Role(tweet["user_id"] == id, quotes_viewer, settings.MEMBERS_ONLY)
 
 
 def render_cards(

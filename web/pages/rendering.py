@@ -1,6 +1,5 @@
 """Renders a template with the context that every page needs."""
 
-from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
 from typing import Any
@@ -86,25 +85,17 @@ def _speculation_rules_header() -> str:
 
 
 def render_list(
-    request: Request,
-    template: str,
-    partial_template: str,
-    *,
-    cursor: str | None,
-    query: Mapping[str, str] | None = None,
-    **context: Any,
+    request: Request, template: str, partial_template: str, *, cursor: str | None, **context: Any
 ) -> HttpResponse:
     """Renders a page with a list, or only the list's items if a script requests a partial.
 
-    `cursor` is the cursor of the next page, or None on the last page. That page's URL keeps this
-    request's parameters, and gets those of `query`.
+    `cursor` is the cursor of the next page, or None on the last page.
     """
     next_url = None
     if cursor is not None:
-        next_query = request.GET.copy()
-        for name, value in {**(query or {}), "cursor": cursor}.items():
-            next_query[name] = value
-        next_url = f"{request.path}?{next_query.urlencode()}"
+        query = request.GET.copy()
+        query["cursor"] = cursor
+        next_url = f"{request.path}?{query.urlencode()}"
     template_name = partial_template if is_partial(request) else template
     return render_page(request, template_name, next_url=next_url, **context)
 

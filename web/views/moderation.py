@@ -18,7 +18,7 @@ from accounts import operations as accounts
 from common.errors import Invalid, NotFound, Unauthenticated, Unavailable
 from common.fediverse.handles import is_handle
 from common.http.throttling import client_address
-from common.ids import EPOCH, created_at
+from common.ids import EPOCH, created_at, require_id
 from common.times import format_time
 from common.tokens import suspension
 from grpc_services.domain.constants import USERNAME_PATTERN
@@ -210,6 +210,8 @@ def queue(request: Request) -> HttpResponse:
 
 
 def _redirect_to_admin(request: Request, *, is_administrator: bool) -> HttpResponse:
+    if own_tweet_id := request.GET.get("notify"):
+        return redirect("admin:notify_everybody", require_id(own_tweet_id, "tweet"))
     if tweet_id := request.GET.get("tweet"):
         tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]
         case = reverse("admin:moderation_case_change", args=[tweet["user_id"]])

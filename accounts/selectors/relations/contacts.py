@@ -15,13 +15,15 @@ from grpc_services.clients.contacts import Contact
 def get_contacts(viewer_id: int, user_ids: Collection[int]) -> dict[int, Contact]:
     """Returns one contact per id, unknown ids included, in four queries at most."""
     rows = User.objects.filter(id__in=user_ids)
-    users = list(rows.values_list("id", "suspended_at", "messages_from", "handle"))
+    users = list(rows.values_list("id", "suspended_at", "left_at", "messages_from", "handle"))
     remote_ids = {id for id, *_, handle in users if handle}
     relations = get_relations(viewer_id, user_ids)
     # A deleted account's blocks are removed in the background, and are ignored until then.
     blocked_at = _get_block_times(viewer_id, [id for id, *_ in users if relations[id].is_blocked])
     allowed_senders = {
-        id: senders for id, suspended_at, senders, _ in users if suspended_at is None
+        id: senders
+        for id, suspended_at, left_at, senders, _ in users
+        if not (suspended_at or left_at)
     }
     return {
         id: Contact(

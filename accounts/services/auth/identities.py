@@ -121,7 +121,7 @@ def _renew(user: User, identity: Identity, claims: Claims) -> None:
     if user.has_usable_password() and not user.is_superuser:
         user.set_unusable_password()
         user.save(update_fields=["password"])
-    if claims.is_moderator:
+    if claims.is_moderator and not user.has_left:
         _give_role(user, identity)
     else:
         _take_back_role(user, identity)

@@ -127,6 +127,7 @@ def _repeat_login(user: User, password: str, proof: Proof, ip_address: str) -> M
 
 def admit_user(user: User, method: Method, ip_address: str, device: str) -> Session | str:
     """Ends a log-in that has passed every check. A suspended user gets the token for appeals."""
+    permissions.get_access.check(user)
     for account in (user.email, placeholder_email(user.username)):
         attempts.remember_ip_address(account=account, ip_address=ip_address)
     if permissions.log_in.allows(user):
@@ -183,6 +184,7 @@ def matching_password(email: str, password: str, ip_address: str) -> Iterator[tu
             raise Unauthenticated(f"there is no account with this {label} and password")
         if user is None:
             raise Unauthenticated("this account is still waiting for approval")
+        permissions.get_access.check(user)
         yield user, attempt
     if account_key != email and not attempt.awaits_factor:
         # `check_own_password` rate-limits by e-mail address, so record the log-in under it too.

@@ -59,6 +59,7 @@ def start_session(
     The tokens get the epoch that `user` had at that check. A successor copies the description and
     the times of confirmation from the earlier session, so it does not count as a new log-in.
     """
+    permissions.get_access.check(user)
     family = uuid.uuid4().hex
     columns: dict[str, Any] = {"method": method, "device": device, **confirmation_columns(method)}
     if successor_of:

@@ -77,6 +77,7 @@ def finish_sso(callback: Callback, *, ip_address: str, device: str) -> Session |
     arrival = _arrive(callback)
     if arrival.user is None:
         return _ask_for_account(arrival)
+    permissions.get_access.check(arrival.user)
     if arrival.user.two_factor:
         return NextStep(Step.SECOND_FACTOR, begin_step(Step.SECOND_FACTOR, arrival.user))
     return admit_user(arrival.user, Method.SSO, ip_address, device)

@@ -52,6 +52,7 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
         needs_approval = pair.target.locked or pair.target.is_remote
         if pair.relation.following:
             return Follow.objects.get(follower_id=follower_id, following_id=following_id)
+        permissions.follow_anew.check(pair.target)
         if pair.relation.requested:
             if needs_approval:
                 return None

@@ -1,5 +1,7 @@
+from django.conf import settings
+
 from messaging.worker_command import WorkerCommand
-from notifications.handlers import WORKER
+from notifications.handlers import BROADCASTS, WORKER
 
 
 class Command(WorkerCommand):
@@ -7,4 +9,4 @@ class Command(WorkerCommand):
         "Runs notifications' worker until SIGTERM or Ctrl-C: it notifies users of what others do, "
         "and deletes the notifications of what was undone. It runs moderation's worker, too."
     )
-    workers = (WORKER,)
+    workers = (WORKER, BROADCASTS) if settings.MEMBERS_ONLY else (WORKER,)

@@ -21,6 +21,8 @@ GET     /admin/jsi18n/                                      302     302    302  
 POST    /admin/jsi18n/                                      302     302    302    302        405
 GET     /admin/r/<content_type_id>/<object_id>/             302     302    302    302        404
 POST    /admin/r/<content_type_id>/<object_id>/             302     302    302    302        404
+GET     /admin/notify/<tweet_id>/                           302     302    302    302        404
+POST    /admin/notify/<tweet_id>/                           302     302    302    302        404
 GET     /admin/auth/group/                                  302     302    302    302        200
 POST    /admin/auth/group/                                  302     302    302    302        200
 GET     /admin/auth/group/add/                              302     302    302    302        200
@@ -39,6 +41,10 @@ GET     /admin/accounts/user/add/                           302     302    302  
 POST    /admin/accounts/user/add/                           302     302    302    302        403
 GET     /admin/accounts/user/<object_id>/reset_factors/     302     302    302    302        200
 POST    /admin/accounts/user/<object_id>/reset_factors/     302     302    302    302        200
+GET     /admin/accounts/user/<object_id>/mark_as_left/      302     302    302    302        200
+POST    /admin/accounts/user/<object_id>/mark_as_left/      302     302    302    302        302
+GET     /admin/accounts/user/<object_id>/readmit/           302     302    302    302        200
+POST    /admin/accounts/user/<object_id>/readmit/           302     302    302    302        302
 GET     /admin/accounts/user/<object_id>/history/           302     302    302    302        200
 POST    /admin/accounts/user/<object_id>/history/           302     302    302    302        200
 GET     /admin/accounts/user/<object_id>/delete/            302     302    302    302        403

@@ -11,6 +11,9 @@ accounts.reset_password      has_trusted_email=no is_unused=yes       allowed
 accounts.reset_password      has_trusted_email=no is_unused=no        forbidden
 accounts.count_waiting       is_staff=yes                             allowed
 accounts.count_waiting       is_staff=no                              forbidden
+accounts.notify_everybody    is_moderator=yes is_author=yes           allowed
+accounts.notify_everybody    is_moderator=yes is_author=no            forbidden
+accounts.notify_everybody    is_moderator=no is_author=yes            forbidden
 accounts.set_up_site         is_administrator=yes                     allowed
 accounts.set_up_site         is_administrator=no                      forbidden
 accounts.confirm_email       user_id=1 owner_id=1                     allowed
@@ -21,6 +24,13 @@ accounts.log_in_suspended    account=suspended                        allowed
 accounts.log_in_suspended    account=active                           not_authenticated
 accounts.use_account         account=active                           allowed
 accounts.use_account         account=suspended                        not_authenticated
+accounts.use_account         account=left                             not_authenticated
+accounts.get_access          account=suspended                        allowed
+accounts.change_membership   may_manage=yes                           allowed
+accounts.change_membership   may_manage=no                            forbidden
+accounts.get_access          account=left                             not_authenticated
+accounts.follow_anew         target=active                            allowed
+accounts.follow_anew         target=left                              invalid
 accounts.use_account         account=none                             not_authenticated
 accounts.edit_profile        account=active by_staff=no               allowed
 accounts.edit_profile        account=active by_staff=yes              allowed

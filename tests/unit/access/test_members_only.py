@@ -60,7 +60,7 @@ register log_in log_in_suspended refresh_session log_out forgot_password reset_p
 begin_login read_pending_login finish_login begin_passkey_check log_in_by_passkey read_reset_link
 begin_sso read_sso_intent finish_sso get_sso_logout
 read_new_identity register_identity link_identity link_identity_by_mail
-release_email list_actions_suspended answer_action_suspended stop_mail
+release_email list_actions_suspended answer_action_suspended stop_mail stop_broadcast_mail
 register_app read_app_request issue_app_token open_app_session revoke_app_token register_by_app
 """
 

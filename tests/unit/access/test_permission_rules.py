@@ -25,6 +25,7 @@ from tests.unit.access import rule_table
 @dataclass(frozen=True)
 class Account:
     is_active: bool
+    has_left: bool = False
 
 
 _ANYONE = Contact(is_gone=False, blocked_at=None, refuses_new_chats=False, following=False)
@@ -37,6 +38,7 @@ _FACTS: dict[str, Any] = {
     "old_tweet": TWEET.from_proto(TweetStruct(id="4", entry_id="4", user_id="1")),
     "active": Account(is_active=True),
     "suspended": Account(is_active=False),
+    "left": Account(is_active=True, has_left=True),
     "junior": Moderator(id=1, username="junior", permissions={"moderation.change_case"}),
     "root": Moderator(id=1, username="root", is_superuser=True),
     "anyone": _ANYONE,

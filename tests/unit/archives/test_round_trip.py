@@ -93,6 +93,7 @@ LEFT_OUT = {
     ],
     "expires with its session, and the settings list it until then": ["accounts.Login"],
     "is work in progress": [
+        "accounts.Broadcast",
         "accounts.DomainChange",
         "accounts.LastUnreadMail",
         *("accounts.QueuedMail", "tweets.IdempotencyKey", "tweets.Recount", "tweets.Completion"),

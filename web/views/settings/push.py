@@ -8,6 +8,7 @@ from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
 
+from accounts import operations as accounts
 from common.errors import Invalid, Malformed, NotFound, Unavailable
 from hydration.shapes import Json
 from notifications import operations as notifications
@@ -72,6 +73,7 @@ def push_settings(request: Request) -> HttpResponse:
         save,
         is_offered=settings.PUSH,
         mail=_find_mail_setting(),
+        mails_broadcasts=_find_broadcast_setting(),
         is_on=subscription is not None,
         push_days=settings.SESSION_DAYS - 1,  # a subscription ends a day before its session
         choices=_CHOICES,
@@ -113,6 +115,14 @@ def _find_mail_setting() -> Json | None:
     """Returns None while accounts is down, because the form for pushes works without it."""
     try:
         return notifications.get_mail_setting()
+    except Unavailable:
+        return None
+
+
+def _find_broadcast_setting() -> bool | None:
+    """Returns None on a public site, and while accounts is down."""
+    try:
+        return accounts.get_preferences()["mails_broadcasts"] if settings.MEMBERS_ONLY else None
     except Unavailable:
         return None
 

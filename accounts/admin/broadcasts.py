@@ -1,0 +1,41 @@
+"""The page on which a moderator notifies everybody of a tweet of their own."""
+
+from typing import cast
+
+from django.contrib import admin, messages
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
+from django.template.response import TemplateResponse
+from django.views.decorators.http import require_http_methods
+
+from accounts.mail.broadcast import format_text
+from accounts.models import User
+from accounts.selectors.broadcasts import select_mailed, select_notified
+from accounts.services import broadcasts
+from common.errors import Forbidden, NotFound, ServiceError
+from common.ids import require_id
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+def notify_everybody(request: HttpRequest, tweet_id: str) -> HttpResponse:
+    user = cast(User, request.user)
+    context = admin.site.each_context(request) | {"title": "Notify everybody", "id": tweet_id}
+    try:
+        id = require_id(tweet_id, "post")
+        if request.method == "POST":
+            broadcasts.start_broadcast(user, id)
+            messages.success(request, "Everybody is being notified.")
+            return HttpResponseRedirect(f"/t/{id}")
+        context |= {
+            "text": format_text(broadcasts.get_tweet_to_broadcast(user, id)),
+            "num_notified": select_notified(user.id).count(),
+            "num_mailed": select_mailed(user.id).count(),
+            "max_per_day": broadcasts.MAX_PER_DAY,
+        }
+    except NotFound:
+        raise Http404 from None
+    except Forbidden:
+        raise PermissionDenied from None
+    except ServiceError as error:
+        context["refusal"] = error.message
+    return TemplateResponse(request, "admin/accounts/notify_everybody.html", context)

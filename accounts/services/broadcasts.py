@@ -1,0 +1,112 @@
+"""Notifies all members of a members-only site of a moderator's tweet, in slices."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+
+from django.db.models import Max, QuerySet
+from django.utils import timezone
+
+from accounts import permissions
+from accounts.mail.broadcast import KIND
+from accounts.models import Broadcast, Preferences, QueuedMail, User
+from accounts.selectors.broadcasts import select_mailed, select_notified
+from common.database.transactions import atomic, lock
+from common.errors import Conflict, Invalid, no_such
+from common.site.members_only import require_members_only
+from grpc_services.clients import tweets
+from messaging import outbox, periodic
+from messaging.events import BroadcastSliced
+
+MAX_PER_DAY = 5
+SLICE_SIZE = 500
+# Other mails, such as the link for a new password, go out in these gaps.
+MAIL_GAP = timedelta(seconds=2)
+
+
+def get_tweet_to_broadcast(user: User, tweet_id: int) -> tweets.Tweet:
+    """Returns the tweet, or raises the reason why the user cannot notify everybody of it."""
+    require_members_only()
+    tweet = next(iter(tweets.get_tweets([tweet_id])), None)
+    permissions.notify_everybody.check(
+        is_moderator=user.is_moderator, is_author=tweet is None or tweet.user_id == user.id
+    )
+    if tweet is None:
+        raise no_such("post")
+    if tweet.visibility != tweets.PUBLIC:
+        raise Invalid("this post is not for all members")
+    if tweet.parent_id is not None:
+        raise Invalid("this post is a reply")
+    if tweet.imported:
+        raise Invalid("this post was imported")
+    _require_room(tweet.id)
+    return tweet
+
+
+def start_broadcast(user: User, tweet_id: int) -> None:
+    tweet = get_tweet_to_broadcast(user, tweet_id)
+    with atomic("accounts"):
+        lock("accounts", "broadcasts")
+        _require_room(tweet.id)
+        Broadcast.objects.create(tweet_id=tweet.id, user_id=user.id)
+
+
+def _require_room(tweet_id: int) -> None:
+    if Broadcast.objects.filter(tweet_id=tweet_id).exists():
+        raise Conflict("everybody has already been notified of this post")
+    recent = Broadcast.objects.filter(created_at__gt=timezone.now() - timedelta(days=1))
+    if recent.count() >= MAX_PER_DAY:
+        raise Conflict(f"the site notifies everybody of {MAX_PER_DAY} posts in 24 hours at most")
+
+
+def _select_unfinished() -> QuerySet[Broadcast]:
+    return Broadcast.objects.filter(cursor__isnull=False).order_by("tweet_id")
+
+
+@periodic.when(lambda now: _select_unfinished())
+def send_broadcasts() -> None:
+    """Handles one slice of members. Its mails, its event and the cursor commit together."""
+    with atomic("accounts"):
+        lock("accounts", "broadcasts")
+        broadcast = _select_unfinished().first()
+        if broadcast is None:
+            return
+        members = select_notified(broadcast.user_id).filter(id__gt=broadcast.cursor or 0)
+        ids = list(members.order_by("id").values_list("id", flat=True)[:SLICE_SIZE])
+        if ids:
+            _queue_mails(broadcast, ids)
+            event = BroadcastSliced(
+                tweet_id=broadcast.tweet_id,
+                author_id=broadcast.user_id,
+                user_ids=tuple(ids),
+                at=timezone.now(),
+            )
+            outbox.publish(event, service="accounts")
+        cursor = ids[-1] if len(ids) == SLICE_SIZE else None
+        Broadcast.objects.filter(tweet_id=broadcast.tweet_id).update(cursor=cursor)
+
+
+def _queue_mails(broadcast: Broadcast, user_ids: Sequence[int]) -> None:
+    now = timezone.now()
+    earlier_mails = QueuedMail.objects.filter(tweet_id=broadcast.tweet_id)
+    start = max(earlier_mails.aggregate(last=Max("try_at", default=now))["last"], now)
+    recipients = select_mailed(broadcast.user_id).filter(id__in=user_ids).order_by("id")
+    QueuedMail.objects.bulk_create(
+        QueuedMail(
+            kind=KIND,
+            email=user.email,
+            username=user.username,
+            user_id=user.id,
+            tweet_id=broadcast.tweet_id,
+            try_at=start + number * MAIL_GAP,
+        )
+        for number, user in enumerate(recipients.only("email", "username"), start=1)
+    )
+
+
+def stop_broadcast_mail(*, user_id: int) -> None:
+    """Also works for somebody who cannot log in at present."""
+    with atomic("accounts"):
+        if User.objects.lock(user_id):
+            Preferences.objects.update_or_create(
+                user_id=user_id, defaults={"mails_broadcasts": False}
+            )
