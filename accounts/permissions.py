@@ -136,6 +136,13 @@ def reset_factors(*, by_superuser: bool, is_own_account: bool) -> Decision:
 
 
 @Rule
+def make_password_link(*, by_administrator: bool, is_own_account: bool) -> Decision:
+    if by_administrator and is_own_account:
+        return Forbidden("this is your own account; use its settings")
+    return by_administrator or Forbidden("only administrators make password links")
+
+
+@Rule
 def continue_to_admin(*, needs_factor: bool, has_recent_factor: bool) -> Decision:
     """Decides whether a staff member's session on the pages also opens the admin."""
     return has_recent_factor or not needs_factor

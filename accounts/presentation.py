@@ -1,5 +1,7 @@
 """The JSON of accounts, follows and tokens."""
 
+from datetime import timedelta
+
 from django.conf import settings
 
 from accounts.auth.tokens import TokenPair
@@ -8,12 +10,15 @@ from accounts.selectors import ListedFollow, Person, Suggestion, as_public_user
 from accounts.serializers import FOLLOW
 from common.http.pagination import Page, format_cursor
 from common.ids import created_at
-from common.times import format_time
+from common.times import format_time, parse_time
 from grpc_services.clients.accounts import Follow
 from hydration.fields import serialize_shape
 from hydration.shapes import Json, serialize_author, serialize_user
 
 _MAX_NAMED_FRIENDS = 3  # per suggestion
+_MAX_REPORTED_LINKS = 3
+# One log-in is not enough to end the notice, because the link's maker could have made that log-in.
+_LINK_NOTICE_DURATION = timedelta(days=7)
 
 
 def serialize_account(row: User) -> Json:
@@ -42,6 +47,20 @@ def serialize_email(row: User) -> Json:
         "new_email": row.new_email or None,
         **({"notice": notice} if notice else {}),
     }
+
+
+def serialize_password_links(row: User) -> Json:
+    """Reports each password link until the member has been seen a week after it was made.
+
+    `row` must have the `last_login` from before this log-in.
+    """
+    links = [
+        link
+        for link in (row.password_links or [])[-_MAX_REPORTED_LINKS:]
+        if not row.last_login
+        or row.last_login < parse_time(link["made_at"]) + _LINK_NOTICE_DURATION
+    ]
+    return {"password_links": links} if links else {}
 
 
 def serialize_tokens(tokens: TokenPair) -> dict[str, str]:

@@ -33,9 +33,15 @@ class UserResponse(TypedDict):
     user: User
 
 
+class PasswordLink(TypedDict):
+    maker: str
+    made_at: str
+
+
 class SessionResponse(UserResponse):
     token: str
     refresh: str
+    password_links: NotRequired[list[PasswordLink]]
 
 
 class AccountResponse(UserResponse):

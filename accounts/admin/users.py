@@ -23,6 +23,7 @@ from accounts.admin.email_correction import correct_email
 from accounts.admin.factor_reset import ResetFactors
 from accounts.admin.leaving import MarkAsLeft, Readmit
 from accounts.admin.member_tasks import MemberTask
+from accounts.admin.password_link import MakePasswordLink
 from accounts.admin.user_filters import RoleFilter, StateFilter
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
 from accounts.models import Follow, FormerUsername, Invitation, User, UserQuerySet
@@ -35,7 +36,7 @@ from common.errors import ServiceError
 from common.ids import parse_id_unless_username
 
 # The buttons on a member's page, in their order.
-TASKS: tuple[type[MemberTask], ...] = (ResetFactors, MarkAsLeft, Readmit)
+TASKS: tuple[type[MemberTask], ...] = (MakePasswordLink, ResetFactors, MarkAsLeft, Readmit)
 
 _SUMMARY_FIELDS = ("name", "email_address", "state", "two_step_login", "last_seen")
 _DETAIL_FIELDS = (

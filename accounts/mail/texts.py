@@ -122,6 +122,14 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "The account @{username} has a new password, and its devices and apps were logged out.",
         "If it was not you, choose another password now: {url}/forgot",
     ),
+    "password_link": (
+        "A password link for your account on {site}",
+        "An administrator made a link that sets a new password for @{username}, and ended the "
+        "account's sessions. The link works once, within 24 hours.",
+        "If you did not ask for it, log in and change your password. That voids the link: "
+        "{url}/settings/password",
+        "If you cannot log in, write to us: {url}/about/contact",
+    ),
     "renamed": (
         "Your username on {site} has changed",
         "Your account is now @{username}. Log in with this name, or with your e-mail address.",

@@ -157,6 +157,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     two_factor = models.BooleanField(default=False, db_default=False)
     # the number of wrong codes since a second factor was last accepted
     num_wrong_codes = models.IntegerField(default=0, db_default=0)
+    # the password links that administrators made, oldest first: a list of `{"maker", "made_at"}`
+    password_links = models.JSONField(null=True, blank=True)
     # may sign in to the admin
     is_staff = models.BooleanField(default=False)
 

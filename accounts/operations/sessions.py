@@ -223,6 +223,7 @@ def reset_password(
 
     Ends all sessions and starts a new one. The link works once, within an hour, unless the password
     was changed since. An account with two-step log-in must send `code`, or gets a 401.
+    An administrator's password link works in the same way, for 24 hours.
     """
     session = services.reset_password(
         link=link,

@@ -4,7 +4,12 @@ from collections.abc import Callable
 from typing import Any, Unpack
 
 from accounts import selectors, serializers
-from accounts.presentation import serialize_account, serialize_person, serialize_tokens
+from accounts.presentation import (
+    serialize_account,
+    serialize_password_links,
+    serialize_person,
+    serialize_tokens,
+)
 from accounts.services.auth.pending_logins import NextStep
 from accounts.services.auth.sessions import CurrentSession, Session
 from common.http.pagination import PageQuery
@@ -70,7 +75,8 @@ def session_of(caller: SignedIn) -> CurrentSession:
 
 
 def serialize_session(session: Session) -> Json:
-    return {"user": serialize_account(session.user), **serialize_tokens(session.tokens)}
+    data = {"user": serialize_account(session.user), **serialize_tokens(session.tokens)}
+    return data | serialize_password_links(session.user)
 
 
 def serialize_outcome(outcome: Session | str | NextStep) -> Json:

@@ -179,8 +179,16 @@ class TokensAnswer(serializers.Serializer[Any]):
     )
 
 
+class PasswordLinkSerializer(serializers.Serializer[Any]):
+    maker = serializers.CharField(help_text="the administrator's username at that time")
+    made_at = serializers.DateTimeField()
+
+
 class SessionAnswer(TokensAnswer):
     user = UserSerializer()
+    password_links = PasswordLinkSerializer(
+        many=True, required=False, help_text="only after an administrator has made such a link"
+    )
 
 
 class ListedSessionSerializer(serializers.Serializer[Any]):

@@ -111,7 +111,7 @@ def _check_unlinked_accounts() -> Finding:
     """Leaves out superusers, who keep their passwords anyway, and suspended users."""
     count = User.objects.local().active().filter(~has_identity(), is_superuser=False).count()
     if not count:
-        return Finding(_COMPONENT, "no active account is unlinked, apart from superusers")
+        return Finding(_COMPONENT, "no active account is unlinked, apart from administrators")
     return _warn(
         f"OIDC_MEMBERS and OIDC_SESSION_DAYS do not cover {_format_accounts(count)} without a link",
         f"ask the owners to link them; see {PROGRAM} identities list --unlinked",

@@ -16,6 +16,7 @@ from accounts.mail.delivery import Outcome
 from accounts.models import EmailState, Method, ResetRequest, User
 from accounts.selectors.unused import is_unused
 from accounts.services.auth.factor_checks import Proof, check_second_step
+from accounts.services.auth.password_links import find_password_link_owner
 from accounts.services.auth.sessions import Session, set_password, start_session
 from accounts.services.mailing import send_due
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
@@ -56,25 +57,30 @@ def reset_password(
 ) -> Session:
     """Checks the second factor, sets the password, ends all sessions and starts a new one.
 
-    `link` is the token at the end of the mailed URL. Ending all sessions also invalidates the link,
-    so only one of several concurrent requests succeeds.
+    `link` is the token at the end of the URL. Ending all sessions also invalidates the link, so
+    only one of several concurrent requests succeeds.
     """
-    user, method = get_link_owner(link), Method.RESET_LINK
+    helped_user = find_password_link_owner(link)
+    user, method = helped_user or _get_mailed_link_owner(link), Method.RESET_LINK
     if user.two_factor:
         method = check_second_step(user, proof, ip_address=ip_address)
     try:
         user = set_password(user_id=user.id, new_password=new_password, of_epoch=user.session_epoch)
     except (NotFound, Unauthenticated):
         raise texts.outdated_link_error() from None
-    if User.objects.filter(id=user.id, email_state=EmailState.UNCONFIRMED).update(
-        email_state=EmailState.CONFIRMED
-    ):
+    # An administrator's link proves nothing about the mailbox.
+    unconfirmed = User.objects.filter(id=user.id, email_state=EmailState.UNCONFIRMED)
+    if helped_user is None and unconfirmed.update(email_state=EmailState.CONFIRMED):
         user.email_state = EmailState.CONFIRMED
     return start_session(user, method=method, device=device)
 
 
 def get_link_owner(link: str) -> User:
     """Returns the user whose password the link resets. Raises `Invalid` if it is outdated."""
+    return find_password_link_owner(link) or _get_mailed_link_owner(link)
+
+
+def _get_mailed_link_owner(link: str) -> User:
     try:
         user_id, epoch = signing.loads(link, salt=_SALT, max_age=RESET_LINK_LIFETIME)
         user = selectors.get_account(user_id)

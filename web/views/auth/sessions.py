@@ -107,6 +107,9 @@ def forgot(request: Request) -> HttpResponse:
     """Asks for the e-mail address, or for a new password if opened from the reset link."""
     if link := request.POST.get("link") or request.GET.get("link"):
         return _choose_password(request, link)
+    with suppress(Unavailable):  # sending the form reports an outage
+        if not accounts.get_site()["sends_email"]:
+            return render_page(request, "forgot.html", lacks_mail=True)
     if request.method != "POST":
         return render_page(request, "forgot.html", is_sent="sent" in request.GET)
     email = request.POST.get("email", "")

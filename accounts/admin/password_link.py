@@ -1,0 +1,25 @@
+"""The page on which an administrator makes a link for a member who has lost the password."""
+
+from typing import Any
+
+from django.conf import settings
+from django.http import HttpResponse
+
+from accounts.admin.member_tasks import MemberTask, ReasonForm
+from accounts.services.auth.password_links import check_link_allowed, make_password_link
+
+
+class MakePasswordLink(MemberTask):
+    name = "password_link"
+    label = "Make a password link"
+    form_class = ReasonForm
+
+    def check(self) -> None:
+        check_link_allowed(self.member, maker=self.actor)
+
+    def perform(self, values: dict[str, Any]) -> HttpResponse:
+        """Shows the link in this response only, so that no cookie or table holds it."""
+        token = make_password_link(user_id=self.member.id, maker=self.actor)
+        self.log(f"Made a password link: {values['reason']}")
+        url = self.request.build_absolute_uri(f"{settings.SITE_URL}/forgot?link={token}")
+        return self.render(link=url)

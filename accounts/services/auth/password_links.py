@@ -1,0 +1,62 @@
+"""Links with which an administrator lets a member choose a new password, without any mail."""
+
+from datetime import timedelta
+
+from django.core import signing
+from django.utils import timezone
+
+from accounts import permissions, selectors
+from accounts.mail import texts
+from accounts.models import User
+from accounts.selectors.roles import select_administrators
+from accounts.services.auth.revocations import end_all_sessions
+from accounts.services.mailing import warn_owner
+from common.database.transactions import atomic
+from common.errors import Conflict, no_such
+from common.times import format_time
+
+LINK_LIFETIME = timedelta(hours=24)
+_SALT = "accounts.password_links"
+
+
+def check_link_allowed(user: User, *, maker: User) -> None:
+    permissions.make_password_link.check(
+        by_administrator=maker.is_administrator, is_own_account=user.id == maker.id
+    )
+    if not user.is_active:
+        raise Conflict("this account is suspended; restore it first")
+    if user.has_left:
+        raise Conflict("this member has left; readmit them first")
+    if not _may_use_password(user):
+        raise Conflict("this account logs in only by single sign-on, so it has no password")
+
+
+def make_password_link(*, user_id: int, maker: User) -> str:
+    """Ends the member's sessions, which also voids earlier links. Returns the link's token."""
+    with atomic("accounts"):
+        user: User | None = User.objects.local().lock(user_id).get(user_id)
+        if user is None:
+            raise no_such("user")
+        check_link_allowed(user, maker=maker)
+        record = {"maker": maker.username, "made_at": format_time(timezone.now())}
+        user.password_links = [*(user.password_links or ()), record]
+        end_all_sessions(user, "password_links")
+        warn_owner("password_link", user)
+    return signing.dumps([user.id, user.session_epoch, maker.id], salt=_SALT)
+
+
+def find_password_link_owner(link: str) -> User | None:
+    """Returns None for an expired link, or one of another kind. Raises `Invalid` if it is void."""
+    try:
+        user_id, epoch, maker_id = signing.loads(link, salt=_SALT, max_age=LINK_LIFETIME)
+    except signing.BadSignature:
+        return None
+    user: User | None = User.objects.members().filter(id=user_id, session_epoch=epoch).first()
+    is_authorized = select_administrators().filter(id=maker_id).exists()
+    if user is None or not is_authorized or not _may_use_password(user):
+        raise texts.outdated_link_error()
+    return user
+
+
+def _may_use_password(user: User) -> bool:
+    return permissions.bypass_provider.allows(**selectors.get_bypass_facts(user))
