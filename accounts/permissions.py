@@ -5,7 +5,8 @@ from typing import Protocol
 
 from django.template.defaultfilters import pluralize
 
-from common.errors import Conflict, Forbidden, Invalid, Malformed, Unauthenticated, no_such
+from accounts.role_permissions import *  # noqa: F403 callers find every rule in this module
+from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_such
 from common.permissions import Decision, Rule, may_moderate
 from common.tokens.suspension import SUSPENDED_MESSAGE
 
@@ -125,21 +126,6 @@ def add_factor(*, has_factor: bool, admin_needs_factor: bool, by_provider: bool)
 def add_one_more_passkey(*, num_passkeys: int, limit: int) -> Decision:
     message = f"exceeds the limit of {limit} passkeys; remove one first"
     return num_passkeys < limit or Invalid.of_field("passkey", message)
-
-
-@Rule
-def reset_factors(*, by_superuser: bool, is_own_account: bool) -> Decision:
-    """Lets superusers remove others' factors. Their own need a confirmed session."""
-    if by_superuser and is_own_account:
-        return Forbidden("this is your own account; use its settings")
-    return by_superuser or Forbidden("only administrators remove second factors")
-
-
-@Rule
-def make_password_link(*, by_administrator: bool, is_own_account: bool) -> Decision:
-    if by_administrator and is_own_account:
-        return Forbidden("this is your own account; use its settings")
-    return by_administrator or Forbidden("only administrators make password links")
 
 
 @Rule
@@ -363,25 +349,6 @@ def count_waiting(*, is_staff: bool) -> Decision:
 @Rule
 def notify_everybody(*, is_moderator: bool, is_author: bool) -> Decision:
     return (is_moderator and is_author) or Forbidden("only moderators do this, for their own posts")
-
-
-@Rule
-def grant_privileges(*, by_superuser: bool) -> Decision:
-    """Decides whether a user may change roles."""
-    return by_superuser
-
-
-@Rule
-def promote(*, needs_factor: bool, has_factor: bool, is_linked: bool) -> Decision:
-    """Requires a factor first, because `add_factor` refuses it once the account has a role."""
-    problem = "ask them to turn on two-step log-in first"
-    return has_factor or is_linked or not needs_factor or Conflict(problem)
-
-
-@Rule
-def lose_administrator(*, has_other_administrator: bool, has_other_members: bool) -> Decision:
-    problem = "make somebody else an administrator first"
-    return has_other_administrator or not has_other_members or Conflict(problem)
 
 
 @Rule

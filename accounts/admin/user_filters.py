@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from django.conf import settings
 from django.contrib import admin
 from django.db.models import Q, QuerySet
 from django.http import HttpRequest
@@ -40,8 +39,7 @@ class StateFilter(admin.SimpleListFilter):
     def lookups(
         self, request: HttpRequest, model_admin: "admin.ModelAdmin[User]"
     ) -> Sequence[tuple[str, str]]:
-        departed = [("left", "Has left")] if settings.MEMBERS_ONLY else []
-        return [("active", "Active"), *departed, ("suspended", "Suspended")]
+        return [("active", "Active"), ("left", "Has left"), ("suspended", "Suspended")]
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[User]) -> QuerySet[User]:
         return queryset.filter(_CONDITION_BY_STATE.get(self.value() or "", Q()))

@@ -46,7 +46,7 @@ def test_a_moderator_sees_only_what_the_role_opens(alice: User) -> None:
     assert read_texts(client, "/admin/", ".entries h2") == ["People", "Moderation", "More"]
     assert "Groups" not in read_texts(client, "/admin/", ".entries a")
     buttons = read_texts(client, f"{USERS}{alice.id}/change/", "#member-tasks a")
-    assert buttons == ["Moderate", "History"]
+    assert buttons == ["Mark as left", "Moderate", "History"]
     assert client.post(f"{USERS}{alice.id}/reset_factors/", {"reason": "x"}).status_code == 403
 
 

@@ -1,0 +1,38 @@
+"""The rules for changing roles, and for helping a member to log in again."""
+
+from common.errors import Conflict, Forbidden
+from common.permissions import Decision, Rule
+
+
+@Rule
+def grant_privileges(*, by_superuser: bool) -> Decision:
+    """Decides whether a user may change roles."""
+    return by_superuser
+
+
+@Rule
+def promote(*, needs_factor: bool, has_factor: bool, is_linked: bool) -> Decision:
+    """Requires a factor first, because `add_factor` refuses it once the account has a role."""
+    problem = "ask them to turn on two-step log-in first"
+    return has_factor or is_linked or not needs_factor or Conflict(problem)
+
+
+@Rule
+def lose_administrator(*, has_other_administrator: bool, has_other_members: bool) -> Decision:
+    problem = "make somebody else an administrator first"
+    return has_other_administrator or not has_other_members or Conflict(problem)
+
+
+@Rule
+def make_password_link(*, by_administrator: bool, is_own_account: bool) -> Decision:
+    if by_administrator and is_own_account:
+        return Forbidden("this is your own account; use its settings")
+    return by_administrator or Forbidden("only administrators make password links")
+
+
+@Rule
+def reset_factors(*, by_superuser: bool, is_own_account: bool) -> Decision:
+    """Lets superusers remove others' factors. Their own need a confirmed session."""
+    if by_superuser and is_own_account:
+        return Forbidden("this is your own account; use its settings")
+    return by_superuser or Forbidden("only administrators remove second factors")
