@@ -22,7 +22,7 @@ from grpc_services import credentials
 from grpc_services.errors import DOWN_CODES, Status, find_code, to_status
 from grpc_services.servers import (
     MAX_MEDIA_REQUEST_BYTES,
-    MAX_MESSAGE_BYTES,
+    MAX_RESPONSE_BYTES,
     RETRIED_METHODS,
     add_servicers,
     split_path,
@@ -48,7 +48,7 @@ _SERVICE_CONFIG = {
 
 _OPTIONS = [
     ("grpc.service_config", json.dumps(_SERVICE_CONFIG)),
-    ("grpc.max_receive_message_length", MAX_MESSAGE_BYTES),
+    ("grpc.max_receive_message_length", MAX_RESPONSE_BYTES),
     ("grpc.max_send_message_length", MAX_MEDIA_REQUEST_BYTES),
     ("grpc.max_reconnect_backoff_ms", 2_000),
     ("grpc.dns_min_time_between_resolutions_ms", 5_000),  # 30,000 by default; pods come and go

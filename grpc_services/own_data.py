@@ -15,6 +15,8 @@ from grpc_services.requests import read_cursor, read_option
 
 # Counting stops here so that the call meets its deadline. The count is only for a progress bar.
 _MAX_COUNT = 100_000
+# Rows have no fixed size, because a tweet comes with all its earlier versions.
+MAX_PAGE_BYTES = 15 * 1024 * 1024
 
 
 @dataclass(frozen=True)
@@ -37,6 +39,14 @@ def serve_own_data(request: OwnDataReq, sources: Mapping[str, Source]) -> OwnDat
         return OwnDataRes(count=rows.values("pk")[:_MAX_COUNT].count())
     rows = rows.filter(pk__gt=read_cursor("after_id", request.after_id) or 0)
     rows = rows if rows.ordered else rows.order_by("pk")
-    page = cut_page(list(rows[: source.page_size + 1]), source.page_size, lambda row: row.pk)
+    return _serialize_page(list(rows[: source.page_size + 1]), source.page_size, source)
+
+
+def _serialize_page(rows: Sequence[Any], size: int, source: Source) -> OwnDataRes:
+    """Serializes the first `size` rows, or fewer if they exceed `MAX_PAGE_BYTES`."""
+    page = cut_page(rows, size, lambda row: row.pk)
     rows_json = orjson.dumps(list(source.serialize(page.items)), option=orjson.OPT_UTC_Z)
+    if len(rows_json) > MAX_PAGE_BYTES and len(page.items) > 1:
+        fitting_size = len(page.items) * MAX_PAGE_BYTES // len(rows_json)
+        return _serialize_page(rows, max(min(fitting_size, len(page.items) // 2), 1), source)
     return OwnDataRes(rows=rows_json, next=format_cursor(page.next) or "")

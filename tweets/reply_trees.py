@@ -27,6 +27,8 @@ _TARGET_PAGE_SIZE = 24
 _MIN_NESTED_REPLIES = 10
 _MAX_MORE_COUNT = 1000
 MAX_DESCENDANTS = 500
+# That many of the largest tweets would not fit into a gRPC response.
+MAX_DESCENDANT_BYTES = 16 * 1024 * 1024
 
 
 def read_conversation(
@@ -73,7 +75,8 @@ def read_conversation(
 def read_context(tweet: ThreadPosition, *, viewer_id: int | None) -> Json:
     """Returns the visible ancestors, and the descendants as one list, depth first.
 
-    As in `read_conversation`, a reply that the viewer may not see hides its branch.
+    As in `read_conversation`, a reply that the viewer may not see hides its branch. The list ends
+    early if it reaches `MAX_DESCENDANT_BYTES`.
     """
     ancestors = reply_trees.find_ancestors_with_gaps(tweet)
     gaps = reply_trees.find_gaps(tweet)
@@ -90,8 +93,11 @@ def read_context(tweet: ThreadPosition, *, viewer_id: int | None) -> Json:
             children[gaps.skip(reply.parent_id)].append(reply.id)
 
     descendants, stack = [], children[tweet.id][::-1]
-    while stack:
+    sizes = {entry.tweet_id: len(entry.json) for entry in entries if entry.is_visible}
+    free_bytes = MAX_DESCENDANT_BYTES
+    while stack and free_bytes > 0:
         descendants.append(visible_replies[id := stack.pop()])
+        free_bytes -= sizes[id]
         stack += reversed(children[id])
     return {
         "ancestors": [top_tweets[id] for id in ancestors.ids if id in top_tweets],

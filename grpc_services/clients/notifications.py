@@ -11,6 +11,7 @@ from grpc_services.generated import notification_service_pb2 as pb
 from grpc_services.generated.notification_service_pb2_grpc import NotificationStub
 
 SERVICE = "notifications"
+NOTIFICATIONS_PER_CALL = 250  # each may have a tweet of up to 300 kB
 
 Kind = NotificationKind
 
@@ -41,6 +42,7 @@ def serialize_notifications(ids: Collection[int]) -> dict[int, bytes]:
         lambda batch: pb.ShowNotificationsReq(ids=map(str, batch)),
         ids,
         SERVICE,
+        size=NOTIFICATIONS_PER_CALL,
     )
     return {
         int(notification.id): notification.json

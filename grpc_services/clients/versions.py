@@ -8,7 +8,7 @@ from grpc_services.clients.calls import call_batches
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
 
-_TWEETS_PER_CALL = 10  # each has up to 20 versions, of up to 50 kB with their alt texts
+_TWEETS_PER_CALL = 10  # each has up to 20 versions, of up to 85 kB with their alt texts
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,6 +1,7 @@
 """Reads of drafts. Only its author can see a draft."""
 
 from collections.abc import Collection
+from itertools import accumulate
 
 from django.db.models import QuerySet
 
@@ -9,6 +10,9 @@ from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
 from tweets import permissions
 from tweets.models import Draft, DraftMedia
+
+# A page ends early at this number, so that it fits into a gRPC response with all its alt texts.
+MAX_UPLOADS_PER_PAGE = 1000
 
 
 def get_own_draft(draft_id: int, *, user_id: int) -> Draft:
@@ -45,4 +49,7 @@ def find_drafted_media(media_ids: Collection[int]) -> list[int]:
 
 
 def _page(rows: QuerySet[Draft], limit: int) -> Page[Draft]:
-    return cut_page(list(rows[: limit + 1]), limit, lambda draft: draft.position)
+    drafts = list(rows[: limit + 1])
+    totals = accumulate(len(draft.media_ids) for draft in drafts[:limit])
+    size = sum(total <= MAX_UPLOADS_PER_PAGE for total in totals)
+    return cut_page(drafts, size, lambda draft: draft.position)

@@ -24,7 +24,7 @@ REGISTRATION: str = env.str(
     "closed" if MEMBERS_ONLY else "open",
     validate=validate.OneOf(["open", "approval", "closed"]),
 )
-# The upper limit keeps a batch of tweets within `grpc_services.servers.MAX_MESSAGE_BYTES`.
+# The upper limit keeps a batch of tweets within `grpc_services.servers.MAX_RESPONSE_BYTES`.
 TWEET_LENGTH: int = env.int("TWEET_LENGTH", 280, validate=validate.Range(280, 2000))
 ALLOWED_HOSTS = env.list("ALLOWED_HOSTS", ["localhost", "127.0.0.1", "[::1]"])
 # Pages on these origins may call the API: see twitter_project/server/cors.py.
