@@ -13,6 +13,8 @@ from common.text.storable import storable
 from grpc_services.clients import imports, own_data
 
 _MAX_FILES = 20  # per tweet
+# Releases up to 0.5.0 put this many images into a post, and the others into replies.
+_FORMER_GROUP_SIZE = 4
 _TOO_MANY_MESSAGE = f"a tweet can bring {_MAX_FILES} files at most"
 
 
@@ -46,8 +48,36 @@ def list_truncations(tweet: Tweet) -> list[str]:
     )
 
 
-def group(uploaded: Sequence[imports.Upload], present_ids: Collection[int]) -> list[list[int]]:
-    """Groups the uploads' ids by post. A post shows up to four images or one video.
+def continuation_key(key: str, number: int) -> str:
+    """Returns the key of the reply that has a tweet's group of media. The first reply has 2."""
+    return f"{key}+m{number}"
+
+
+def list_continuation_keys(tweet: Tweet) -> list[str]:
+    """Returns the keys that `find_group_size` needs to have looked up."""
+    count = min(len(tweet.attachments), _MAX_FILES)
+    if count <= _FORMER_GROUP_SIZE:
+        return []
+    return [continuation_key(tweet.key, number) for number in range(2, count + 1)]
+
+
+def find_group_size(tweet: Tweet, earlier_imports: imports.KnownTweets) -> int:
+    """Returns the number of images in a post. A tweet that was split into fours stays so.
+
+    Otherwise its groups would match none of its posts, and deleted replies' images would return.
+    """
+    keys = list_continuation_keys(tweet)
+    posts = filter(None, map(earlier_imports.tweets.get, (tweet.key, *keys)))
+    was_split = not earlier_imports.keys.isdisjoint(keys)
+    if was_split and all(len(post.media_ids) <= _FORMER_GROUP_SIZE for post in posts):
+        return _FORMER_GROUP_SIZE
+    return media.MAX_PER_TWEET
+
+
+def group(
+    uploaded: Sequence[imports.Upload], present_ids: Collection[int], size: int
+) -> list[list[int]]:
+    """Groups the uploads' ids by post. A post shows up to `size` images or one video.
 
     The first group is for the tweet itself, so it has the uploads that the tweet shows already.
     """
@@ -56,7 +86,7 @@ def group(uploaded: Sequence[imports.Upload], present_ids: Collection[int]) -> l
     for upload in uploaded:
         if not upload.is_image:
             groups.append([upload.id])
-        elif 0 < len(images) < media.MAX_PER_TWEET:
+        elif 0 < len(images) < size:
             images.append(upload.id)
         else:
             groups.append(images := [upload.id])

@@ -47,6 +47,7 @@ def apply(
     skips_deleted: bool,
 ) -> None:
     keys = {key for tweet in tweets for key in (tweet.key, tweet.alias) if key}
+    keys.update(key for tweet in tweets for key in attachments.list_continuation_keys(tweet))
     earlier_imports = imports.find_known(keys, user_id=user.id)
     were_any_removed = cache(partial(attachments.were_any_removed, user.id))
     posts: list[ImportedTweet] = []
@@ -65,7 +66,8 @@ def apply(
         elif is_new or to_repair:
             if to_repair:  # new continuations must not be more visible than the existing tweet
                 post = replace(post, visibility=to_repair.visibility)
-            media = _import_media(tweet, user.id, to_repair, were_any_removed)
+            group_size = attachments.find_group_size(tweet, earlier_imports)
+            media = _import_media(tweet, user.id, to_repair, were_any_removed, group_size)
             is_ready &= media.is_ready
             posts += _split_into_thread(_with_links(post, tweet, media), media.groups)
             sent_tweets.append(
@@ -98,7 +100,11 @@ def apply(
 
 
 def _import_media(
-    tweet: Tweet, user_id: int, existing: KnownTweet | None, were_any_removed: Callable[[], bool]
+    tweet: Tweet,
+    user_id: int,
+    existing: KnownTweet | None,
+    were_any_removed: Callable[[], bool],
+    group_size: int,
 ) -> _Media:
     """Uploads the tweet's media. `existing` is the tweet as an earlier import left it."""
     present_ids = existing.media_ids if existing else ()
@@ -111,9 +117,8 @@ def _import_media(
         if were_any_removed():
             return _Media(losses=[] if is_complete else [_MEDIA_REMOVED_MESSAGE])
     uploads, losses = attachments.upload_all(tweet, user_id)
-    return _Media(
-        attachments.group(uploads, present_ids), losses, all(upload.is_ready for upload in uploads)
-    )
+    groups = attachments.group(uploads, present_ids, group_size)
+    return _Media(groups, losses, all(upload.is_ready for upload in uploads))
 
 
 def _as_post(tweet: Tweet, visibility: str) -> ImportedTweet:
@@ -182,7 +187,9 @@ def _split_into_thread(
         post = _reply_to(post, f"{tweet.key}+{number}")
     yield replace(post, content=rest)
     for number, ids in enumerate(groups[1:], 2):
-        post = replace(_reply_to(post, f"{tweet.key}+m{number}"), media_ids=ids)
+        post = replace(
+            _reply_to(post, attachments.continuation_key(tweet.key, number)), media_ids=ids
+        )
         yield post
 
 

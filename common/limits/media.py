@@ -2,7 +2,7 @@
 
 MEGABYTE = 1024 * 1024
 
-MAX_PER_TWEET = 4
+MAX_PER_TWEET = 10
 MAX_PER_HISTORY = 20  # in all versions of a tweet
 MAX_IMAGE_BYTES = 20 * MEGABYTE
 MAX_LOGO_BYTES = MEGABYTE
@@ -44,7 +44,7 @@ DECODER_VIDEO_SECONDS = 1200
 
 # Uploads that one process receives at once, and how many of them may be one person's.
 MAX_ARRIVING_UPLOADS = 12
-MAX_ARRIVING_PER_PERSON = MAX_PER_TWEET
+MAX_ARRIVING_PER_PERSON = 4
 MAX_ARRIVING_ARCHIVES = 4  # uploads larger than any video; at most one per person
 # After the grace period, an upload must maintain this average speed.
 MIN_UPLOAD_BYTES_PER_SECOND = 4 * 1024

@@ -122,7 +122,7 @@ def _as_summary(warning: str) -> str:
 
 
 def _render_content(entry: SharedEntry) -> str:
-    """Renders the text. A poll and a quote follow it, as text and a link."""
+    """Renders the text. A poll, a quote and further pictures follow it, as text and a link."""
     tweet, site = entry.tweet, settings.SITE_URL
     entities = asdict(tweet.entities)
     urls = {id: actor.profile["url"] for id, actor in entry.actors.items()}
@@ -137,7 +137,7 @@ def _render_content(entry: SharedEntry) -> str:
         content += html.render_labelled_link("Poll", _url_of(entry, tweet.id), options)
     if tweet.quote_of:
         content += html.render_labelled_link("RE", _url_of(entry, tweet.quote_of))
-    return content
+    return content + html.render_album_link(len(tweet.media), _url_of(entry, tweet.id))
 
 
 def _url_of(entry: SharedEntry, tweet_id: int) -> str:

@@ -275,6 +275,9 @@ def _render_content(tweet: Tweet, url: str, site: str) -> str:
     content = html.render_content(tweet["content"], tweet["entities"], site)
     if tweet["poll"] and tweet["poll"].get("shows_voters"):
         content += html.render_labelled_link("Others see your vote", url)
+    # A post from another site that runs this software has the line in its text already.
+    if f"All {len(tweet['media'])} pictures:" not in tweet["content"]:
+        content += html.render_album_link(len(tweet["media"]), url)
     return content
 
 

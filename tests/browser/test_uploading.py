@@ -87,8 +87,6 @@ def test_pictures_are_added_described_ordered_kept_and_posted(alice: Visitor) ->
     choose(form, stripes("red"), stripes("black"))
     page.locator("h1").evaluate(HAND_OVER, ["drop", list(stripes("lime"))])
     form.locator("[name=content]").evaluate(HAND_OVER, ["paste", list(stripes("blue"))])
-    choose(form, stripes("white"))
-    expect(page.locator(".toast")).to_contain_text("up to 4 pictures")
     press(form, "Remove picture 2")
     for place, colour in enumerate(("red", "lime", "blue"), 1):
         form.get_by_label(f"Description of picture {place}").fill(colour)
@@ -208,7 +206,7 @@ def test_a_refusal_uses_the_width_of_a_phone(alice: Visitor) -> None:
     alice.page.set_viewport_size({"width": 360, "height": 800})
     alice.page.locator("main [name=content]").click()  # unfolds it
 
-    choose(alice.page.locator("main .composer"), *[stripes("red")] * 5)
+    choose(alice.page.locator("main .composer"), *[stripes("red")] * 11)
 
     box = alice.page.locator(".toast").bounding_box()
     assert box

@@ -80,5 +80,6 @@ def save_alt_texts(tweet: Tweet, rows: list[Json]) -> None:
 def _in_chosen_order(attachments: list[Json], form: QueryDict) -> list[Json]:
     """Sorts by the positions chosen without JavaScript. In a tie, the later row comes first."""
     pairs = zip(form.getlist("media_id"), form.getlist("media_place"), strict=False)
-    keys = {id: (position, -index) for index, (id, position) in enumerate(pairs)}
+    # The positions are texts, so they are padded to put "10" after "9".
+    keys = {id: (position.zfill(2), -index) for index, (id, position) in enumerate(pairs)}
     return sorted(attachments, key=lambda attachment: keys.get(attachment["id"], ("", 0)))

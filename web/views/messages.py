@@ -76,6 +76,7 @@ def chat(request: Request, chat_id: int) -> HttpResponse:
     return _display_chat(request, open_chat)
 
 
+@takes_files
 @signed_in
 def send(request: Request) -> HttpResponse:
     """Sends a direct message for outbox.js.

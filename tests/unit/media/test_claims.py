@@ -33,7 +33,7 @@ def test_a_claim_refuses_what_a_tweet_cannot_have(alice: User, bob: User) -> Non
         "purpose tweet": [own(purpose="avatar")],
         "still being processed": [own(state=State.PROCESSING)],
         "one video": [own(), own(kind="video")],
-        "at most 4": [own() for _ in range(5)],
+        "at most 10": [own() for _ in range(11)],
     }
     for problem, rows in refused.items():
         with pytest.raises(Invalid, match=f"media_ids: .*{problem}"):

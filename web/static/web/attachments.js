@@ -13,6 +13,7 @@ const ROW_HTML = `<div class="thumb"><canvas aria-hidden="true"></canvas><img al
 
 // Autosaves store the keys, so an upload continues when the dialog closes and reappears when it opens.
 const uploads = new Map();
+let previews = Promise.resolve(); // one at a time, because ten decoded photos can exhaust a phone's memory
 
 const listOf = (form) => form.querySelector(".attachments");
 const rowsOf = (form) => [...(listOf(form)?.children ?? [])];
@@ -87,7 +88,8 @@ function addRow(form, key, alt) {
   }
   upload.addEventListener("change", update);
   update();
-  if (upload.fields?.file.type.startsWith("image/")) drawPreview(row.querySelector("canvas"), upload.fields.file);
+  const file = upload.fields?.file;
+  if (file?.type.startsWith("image/")) previews = previews.then(() => drawPreview(row.querySelector("canvas"), file)).catch(() => {});
 }
 
 async function drawPreview(canvas, file) {
@@ -144,6 +146,8 @@ export function startAttaching(form) {
   fileInput.accept = listOf(form).dataset.accept;
   fallback.replaceWith(fileInput);
   form.removeAttribute("enctype");
+  // Ten descriptions can exceed the size of a plain form, so a form with attachments is sent like an upload.
+  form.addEventListener("htmx:confirm", () => (form.enctype = rowsOf(form).length ? "multipart/form-data" : "application/x-www-form-urlencoded"));
   attachButton.hidden = false;
   for (const row of form.querySelectorAll("[data-posted]")) {
     const media = JSON.parse(row.dataset.posted);

@@ -59,8 +59,9 @@ async function save(form) {
   const hasUploadIn = (targetState) => uploadsOf(form).some(({ state }) => state === targetState);
   while (hasUploadIn("working")) await new Promise((resolve) => form.addEventListener("uploads", resolve, { once: true }));
   if (hasUploadIn("failed")) return "an upload has failed";
-  const fields = [...new FormData(form)].filter(([, value]) => typeof value === "string");
-  const request = { method: "POST", headers: { "HX-Request": "true" }, body: new URLSearchParams([...fields, ["do", "save"]]) };
+  const body = new FormData(form); // ten descriptions can exceed the size of a plain form
+  body.set("do", "save");
+  const request = { method: "POST", headers: { "HX-Request": "true" }, body };
   const response = await fetch(form.getAttribute("action"), request).catch(() => {});
   if (response?.ok) return dropAutosave(autosave);
   const reason = response ? decodeURIComponent(response.headers.get("X-Reason") || "your session has ended") : "you seem to be offline";

@@ -73,7 +73,9 @@ function uploadOf({ key, id }) {
 
 // Resolves to the response's `status`, which is 0 without a connection, and to its `id` or `reason`.
 async function post({ key, to, content, pictures: attachments, sensitive }) {
-  const body = new URLSearchParams({ key, to, content, ...(sensitive && { sensitive }) });
+  // Ten descriptions can exceed the size of a plain form.
+  const body = attachments.length ? new FormData() : new URLSearchParams();
+  for (const [name, value] of Object.entries({ key, to, content, ...(sensitive && { sensitive }) })) body.append(name, value);
   for (const attachment of attachments) {
     body.append("media_id", uploadOf(attachment).media.id);
     body.append("media_alt", attachment.alt);

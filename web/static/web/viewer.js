@@ -18,17 +18,28 @@ const STEPS_BY_KEY = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infin
 
 const createElement = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
-// The card's image is shown until the full-size image has loaded.
+// A slide shows the card's image until `loadFullSize` has replaced it.
 function makeSlide(link) {
   const thumbnail = link.querySelector("img");
-  const image = createElement("img", { src: thumbnail.src, alt: thumbnail.alt });
-  createElement("img", { src: link.href }).decode().then(() => (image.src = link.href), () => renewCard(link, link.href));
+  const image = createElement("img", { loading: "lazy", src: thumbnail.src, alt: thumbnail.alt });
   const slide = createElement("figure");
   slide.append(image);
-  if (link.matches(":has(+ .described)")) {
+  if (link.matches(":has(+ .described), [data-described]")) {
     slide.append(createElement("figcaption", { textContent: thumbnail.alt, dir: "auto", tabIndex: 0 }));
   }
   return slide;
+}
+
+function loadFullSize(slide, url, opener) {
+  if (slide.dataset.requested) return;
+  slide.dataset.requested = "yes";
+  createElement("img", { src: url }).decode().then(() => (slide.querySelector("img").src = url), () => renewCard(opener, url));
+}
+
+// A card has the links of the pictures that it leaves out in a template.
+function listLinks(gallery) {
+  const template = gallery.querySelector("template");
+  return [...gallery.querySelectorAll("[data-view]"), ...(template?.content.children ?? [])];
 }
 
 // Returns whether a click missed the visible image, which is centred in an <img> that fills the whole slide.
@@ -72,15 +83,16 @@ export async function openViewer(link) {
 }
 
 async function showImages(link) {
-  const links = [...(link.closest(".gallery")?.querySelectorAll("[data-view]") ?? [link])];
+  const links = link.closest(".gallery") ? listLinks(link.closest(".gallery")) : [link];
   const viewer = (await showDialog(VIEWER_HTML)).firstElementChild;
   const slides = viewer.querySelector(".slides");
   let currentIndex;
 
-  function updateHeader() {
+  function showCurrent() {
     const index = Math.round(slides.scrollLeft / slides.clientWidth);
     if (index === currentIndex || !links[index]) return;
     currentIndex = index;
+    loadFullSize(slides.children[index], links[index].href, link);
     viewer.querySelector("h2").textContent = links.length > 1 ? `Picture ${currentIndex + 1} of ${links.length}` : "Picture";
     viewer.querySelector("a").href = links[currentIndex].href;
     for (const button of viewer.querySelectorAll("[data-step]")) {
@@ -91,13 +103,13 @@ async function showImages(link) {
 
   function goTo(index) {
     slides.scrollLeft = Math.max(0, Math.min(index, links.length - 1)) * slides.clientWidth;
-    updateHeader();
+    showCurrent();
   }
 
   slides.append(...links.map(makeSlide));
   goTo(links.indexOf(link));
   slides.focus();
-  slides.addEventListener("scroll", updateHeader);
+  slides.addEventListener("scroll", showCurrent);
   viewer.tabIndex = -1; // a click keeps the focus inside, where the keys work
   viewer.addEventListener("keydown", (event) => {
     if (!STEPS_BY_KEY[event.key] || event.altKey || event.metaKey) return;

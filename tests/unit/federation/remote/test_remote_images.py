@@ -89,14 +89,14 @@ def count_stored():
 
 
 @pytest.mark.core
-def test_four_images_replace_their_links_without_an_edit(publish, image, peer, api):
-    note = publish(image("v", mediaType="video/mp4"), *map(image, "abcde"))
+def test_ten_images_replace_their_links_without_an_edit(publish, image, peer, api):
+    note = publish(image("v", mediaType="video/mp4"), *map(image, "abcdefghijk"))
 
-    assert shown(note) == (["a", "b", "c", "d"], ["v", "e"])
+    assert shown(note) == (list("abcdefghij"), ["v", "k"])
     tweet = api.get(f"/tweet/{tweet_of(note).id}").json()["tweet"]
     assert api.get(tweet["media"][0]["url"]).status_code == 200
     assert (tweet["edited_at"], TweetVersion.objects.count()) == (None, 0)
-    assert (fetched(peer), count_stored(), peer.take()) == (["a", "b", "c", "d"], 4, [])
+    assert (fetched(peer), count_stored(), peer.take()) == (list("abcdefghij"), 10, [])
 
 
 def test_an_old_post_without_text_gets_its_image(publish, image):
