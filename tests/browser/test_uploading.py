@@ -186,7 +186,7 @@ def test_pictures_need_no_scripts(open_browser: OpenBrowser) -> None:
     page.goto("/home")
     page.locator(".files summary").click()
     page.get_by_label("File 1", exact=True).set_input_files(file)
-    page.get_by_label("Description of file 1").fill("Three squares")
+    page.get_by_label("Description of file 1", exact=True).fill("Three squares")
     page.get_by_label("What is happening?").fill("x" * 281)
     press(page, "Post")
     page.get_by_label("Description of picture 1").wait_for()
