@@ -17,7 +17,7 @@ from common.text.hashtags import find_hashtags
 from common.text.links import find_links_and_private_urls
 
 _VISIBLE_URL_LENGTH = 30  # characters
-_PICTURES_SHOWN_ELSEWHERE = 4
+_IMAGES_SHOWN_ELSEWHERE = 4
 _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
 _EMPTY_LINES = re.compile(r"\n{2,}")
 
@@ -67,11 +67,11 @@ def render_labelled_link(label: str, url: str, lines: Iterable[str] = ()) -> str
     return f"<p>{escape(label)}: {link}{rest}</p>"
 
 
-def render_album_link(num_pictures: int, url: str) -> str:
+def render_album_link(num_images: int, url: str) -> str:
     """Links to the tweet's page if it has more pictures than Mastodon and some apps show."""
-    if num_pictures <= _PICTURES_SHOWN_ELSEWHERE:
+    if num_images <= _IMAGES_SHOWN_ELSEWHERE:
         return ""
-    return render_labelled_link(f"All {num_pictures} pictures", url)
+    return render_labelled_link(f"All {num_images} pictures", url)
 
 
 def profile_url(username: str, site: str) -> str:
