@@ -10,7 +10,11 @@ so the next release empties these tables.
 
 CORRECTIONS: dict[str, dict[str, str]] = {
     "http": {},
-    "mastodon": {},
+    "mastodon": {
+        "GET /api/v1/directory > response 200 > items: type was null, is object": (
+            "The list was always empty, so no program has read an item of it."
+        ),
+    },
     "grpc": {},
     "commands": {},
     "variables": {},

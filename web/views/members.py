@@ -4,12 +4,12 @@ from django.http import HttpResponse
 
 from accounts import operations as accounts
 from common.http.pagination import MAX_LIMIT
-from web.pages.decorators import page
+from web.pages.decorators import signed_in
 from web.pages.rendering import render_list
 from web.visitors import Request
 
 
-@page
+@signed_in
 def members(request: Request) -> HttpResponse:
     listing = accounts.list_directory(cursor=request.GET.get("cursor"), limit=MAX_LIMIT)
     return render_list(

@@ -3,7 +3,7 @@
 All cells share one scenario: a tweet for each relation and visibility.
 """
 
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import cache
 from typing import Any, get_args
 
@@ -15,7 +15,6 @@ from accounts.models import Block, FollowRequest, ListMember, Mute, PeopleList, 
 from common.chat_ids import chat_id_of
 from common.ids import MAX_ID, new_id
 from grpc_services.clients import tweets as rpcs
-from grpc_services.clients.public_entries import get_author_ids
 from grpc_services.clients.tweets import MarkKey, Visibility
 from search.index import index
 from search.indexing.rebuild import rebuild
@@ -29,8 +28,9 @@ from tests.support.features.uploads import make_image
 from tests.support.fixture_types import SignIn
 from tests.support.rollback import rolled_back
 from tests.unit.access.visibility_table import read_table
+from tests.unit.access.visible_by_rpc import RPCS
 from tweets import services, trending_tweets
-from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet, TweetMedia
+from tweets.models import Bookmark, Like, Pin, ThreadMute, Tweet
 
 VISIBILITIES: tuple[Visibility, ...] = get_args(Visibility)
 STRANGERS = ("follower", "requested", "stranger", "self")  # whom no tweet mentions
@@ -236,32 +236,6 @@ SHOWN: dict[str, tuple[Callable[..., Made], str]] = {
     "GET /trends/tweets": (make_trend, "/trends/tweets?limit=100"),
     "GET /public": (nothing, "/public?limit=100"),
     "GET /tags/<tag>/tweets": (nothing, "/tags/snow/tweets?limit=100"),
-}
-
-
-def author_entries(ids: Collection[int], authors: Collection[int], viewer: int | None) -> set[int]:
-    found = rpcs.get_author_tweets(authors, viewer_id=viewer, limit=100)
-    return {entry.id for entry in found}
-
-
-# The ids that an RPC answers for some tweets, their authors and a viewer.
-RPCS: dict[str, Callable[[Collection[int], Collection[int], int | None], set[int]]] = {
-    "tweet_service.Tweet/GetTweets": lambda ids, authors, viewer: {
-        tweet.id for tweet in rpcs.get_tweets(ids, viewer_id=viewer)
-    },
-    "tweet_service.Tweet/GetReadableTweets": lambda ids, authors, viewer: {
-        tweet.id for tweet in rpcs.get_readable(ids, viewer_id=viewer or 0)
-    },
-    "tweet_service.Tweet/GetTweetsByMedia": lambda ids, authors, viewer: {
-        tweet.id for tweet in rpcs.get_tweets_by_media([one.pk for one in TweetMedia.objects.all()])
-    },
-    "tweet_service.Tweet/ListTweets": lambda ids, authors, viewer: {
-        tweet.id for tweet in rpcs.list_tweets()
-    },
-    "tweet_service.Tweet/GetAuthorTweets": author_entries,
-    "tweet_service.Tweet/GetPublicEntries": lambda *_: set(
-        get_author_ids(before_id=MAX_ID, limit=100)
-    ),
 }
 
 
