@@ -115,6 +115,7 @@ from accounts.operations.sessions import (
     end_sessions,
     forgot_password,
     hello,
+    list_password_links,
     list_sessions,
     log_in,
     log_in_suspended,

@@ -80,7 +80,7 @@ def add_authenticator(caller: SignedIn, code: str) -> Json:
     return _serialize_activation(services.add_authenticator(session_of(caller), code=code))
 
 
-@operation("DELETE /users/me/factors/authenticator", tag="sessions", errors=[403])
+@operation("DELETE /users/me/factors/authenticator", tag="sessions", errors=[403, 409])
 def remove_authenticator(caller: SignedIn) -> None:
     """Remove my authenticator app.
 
@@ -103,7 +103,7 @@ def add_passkey(caller: SignedIn, passkey: str, name: str = "") -> Json:
     return _serialize_activation(activation)
 
 
-@operation("DELETE /users/me/factors/passkeys/{passkey_id}", tag="sessions", errors=[403])
+@operation("DELETE /users/me/factors/passkeys/{passkey_id}", tag="sessions", errors=[403, 409])
 def remove_passkey(caller: SignedIn, passkey_id: str) -> None:
     """Remove one of my passkeys.
 
@@ -143,7 +143,7 @@ def turn_on_two_factor(caller: SignedIn) -> Json:
     return _serialize_activation(services.turn_on_two_factor(session_of(caller)))
 
 
-@operation("DELETE /users/me/factors", tag="sessions", errors=[403])
+@operation("DELETE /users/me/factors", tag="sessions", errors=[403, 409])
 def turn_off_two_factor(caller: SignedIn) -> None:
     """Turn two-step log-in off.
 

@@ -262,6 +262,13 @@ def list_sessions(caller: SignedIn, cursor: str | None = None, limit: int = DEFA
     return {"sessions": sessions, "next": format_cursor(page.next)}
 
 
+@operation("GET", internal=True)
+def list_password_links(caller: SignedIn) -> Json:
+    """Returns who has made a password link for the caller, and when. The newest come first."""
+    links = selectors.get_account(caller.viewer_id).password_links or []
+    return {"password_links": links[::-1][:DEFAULT_LIMIT]}
+
+
 @operation("DELETE /users/me/sessions/{session_id}", tag="sessions")
 def end_session(caller: SignedIn, session_id: str) -> None:
     """End one of my sessions.

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.conf import settings
 from django.contrib.auth.models import Group
 from django.db.models import (
     Case,
@@ -18,8 +19,9 @@ from django.db.models import (
     When,
 )
 from django.db.models.functions import Concat
+from django_otp.plugins.otp_totp.models import TOTPDevice
 
-from accounts.models import User
+from accounts.models import Identity, User
 from common.permissions import MODERATORS_GROUP
 
 # A role is one of these, or `GROUP_PREFIX` and the name of a group.
@@ -64,6 +66,10 @@ def with_roles(users: QuerySet[User]) -> QuerySet[User]:
 
 
 def select_administrators() -> QuerySet[User]:
-    """Selects the administrators who can log in."""
+    """Selects the administrators who can open the admin, or can add the factor that it needs."""
     administrators: QuerySet[User] = User.objects.members().filter(is_staff=True, is_superuser=True)
+    if settings.ADMIN_TWO_FACTOR:
+        apps = TOTPDevice.objects.filter(user_id=OuterRef("id"), confirmed=True)
+        identities = Identity.objects.filter(user_id=OuterRef("id"), is_expired=False)
+        return administrators.filter(Q(two_factor=True) | Exists(apps) | Exists(identities))
     return administrators

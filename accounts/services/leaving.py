@@ -6,7 +6,7 @@ from accounts import permissions
 from accounts.models import User
 from accounts.selectors.roles import MEMBER
 from accounts.services.auth.revocations import end_all_sessions
-from accounts.services.roles import set_role
+from accounts.services.roles import require_other_administrator, set_role
 from common.database.transactions import atomic
 from common.errors import no_such
 
@@ -17,6 +17,7 @@ def mark_as_left(*, user_id: int, by_superuser: bool = True) -> int:
         user = _lock(user_id, by_superuser=by_superuser)
         if user.has_left:
             return 0
+        require_other_administrator(user, even_if_alone=True)  # somebody must be able to readmit
         num_withdrawn = set_role(user_id=user_id, role=MEMBER)
         user.left_at = timezone.now()
         end_all_sessions(user, "left_at")

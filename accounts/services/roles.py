@@ -54,16 +54,16 @@ def lock_for_role(*, user_id: int, role: str) -> User:
     return user
 
 
-def require_other_administrator(user: User) -> None:
+def require_other_administrator(user: User, *, even_if_alone: bool = False) -> None:
     """Raises `Conflict` if the other members would have no administrator without this user.
 
     Call it in the transaction that removes the user or the role: after locking the user's row, and
-    before changing it.
+    before changing it. `even_if_alone` also refuses if the site has no other members.
     """
     if not user.is_administrator or not user.is_active or user.has_left:
         return
     lock("accounts", "administrators")  # otherwise two of them could remove each other at once
     permissions.lose_administrator.check(
         has_other_administrator=select_administrators().exclude(id=user.id).exists(),
-        has_other_members=User.objects.members().exclude(id=user.id).exists(),
+        has_other_members=even_if_alone or User.objects.members().exclude(id=user.id).exists(),
     )

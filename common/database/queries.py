@@ -15,8 +15,9 @@ from datetime import UTC, datetime
 from functools import cache, lru_cache
 from typing import Any, TypeVar
 
+import orjson
 from django.db import connections
-from django.db.models import BigIntegerField, Expression, Model, QuerySet
+from django.db.models import BigIntegerField, Expression, JSONField, Model, QuerySet
 
 from common.database.transactions import alias
 
@@ -76,11 +77,17 @@ def fetch(
 
 
 def find_row(model: type[Row], key: int) -> Row | None:
-    """Reads a row by its primary key. Fields must be numbers, booleans, strings or times."""
+    """Reads a row by its primary key. Fields must be numbers, booleans, strings, times or JSON."""
     service = model._meta.app_label
     statement, columns = _select_row(model)
     rows = fetch(service, statement, key=key)
-    return model.from_db(alias(service), columns, rows[0]) if rows else None
+    if not rows:
+        return None
+    values = [
+        orjson.loads(value) if isinstance(value, str) and isinstance(field, JSONField) else value
+        for field, value in zip(model._meta.concrete_fields, rows[0], strict=True)
+    ]
+    return model.from_db(alias(service), columns, values)
 
 
 @cache

@@ -11,7 +11,7 @@ from grpc_services.generated import notification_service_pb2 as pb
 from grpc_services.generated.notification_service_pb2_grpc import NotificationStub
 
 SERVICE = "notifications"
-NOTIFICATIONS_PER_CALL = 250  # each may have a tweet of up to 300 kB
+NOTIFICATIONS_PER_CALL = 45  # each may have a tweet of up to 340 kB
 
 Kind = NotificationKind
 

@@ -23,6 +23,7 @@ from accounts.services.auth.sessions import (
     start_session,
 )
 from accounts.services.mailing import warn_owner
+from accounts.services.roles import require_other_administrator
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import Conflict, Invalid, Unavailable, no_such
 
@@ -123,7 +124,7 @@ def turn_off_two_factor(current: CurrentSession) -> None:
     with _changing(current) as user:
         if selectors.has_factor(user):
             _withdraw_confirmations(user, keep=current)
-            _remove_all(user, mail="two_factor_off")
+            _turn_off(user)
 
 
 def remove_authenticator(current: CurrentSession) -> None:
@@ -231,7 +232,14 @@ def _finish_removing(user: User, current: CurrentSession) -> None:
     if factors.has_authenticator or factors.passkeys:
         warn_owner("factor_removed", user)
     else:
-        _remove_all(user, mail="two_factor_off")
+        _turn_off(user)
+
+
+def _turn_off(user: User) -> None:
+    """Keeps the last administrator from shutting the admin, which only a shell would reopen."""
+    if selectors.admin_needs_factor(user) and not selectors.is_linked(user):
+        require_other_administrator(user)
+    _remove_all(user, mail="two_factor_off")
 
 
 def _remove_all(user: User, *, mail: str) -> None:

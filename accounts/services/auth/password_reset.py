@@ -114,12 +114,9 @@ def _mail(request: ResetRequest) -> Outcome:
     the account is suspended: spammers register with other people's addresses.
     """
     user = User.objects.local().with_email(request.email).first()
-    if user is None:
+    if user is None or user.has_left or (user.has_trusted_email and not user.is_active):
         return Outcome.DONE
-    has_access = user.is_active and not user.has_left
-    if user.has_trusted_email and not has_access:
-        return Outcome.DONE
-    if has_access and _may_reset(user):
+    if user.is_active and _may_reset(user):
         kind = "reset" if user.has_trusted_email else "first_reset"
     elif _may_use_password(user):
         kind = "no_reset"

@@ -87,7 +87,9 @@ def test_a_passkey_is_refused(settings, alice):
     assert not is_signed_in(browser)
 
 
-def test_no_reset_link_works_and_no_mail_is_sent(settings, api, alice):
+@pytest.mark.parametrize("state", ["confirmed", "unconfirmed"])
+def test_no_reset_link_works_and_no_mail_is_sent(settings, api, alice, state):
+    User.objects.filter(id=alice.id).update(email_state=state)
     settings.DEFAULT_FROM_EMAIL = "site@example.com"
     warn_owner("password_changed", alice)
     mark_as_left(user_id=alice.id)
@@ -205,7 +207,7 @@ def test_a_role_and_its_invitations_do_not_return(admin, alice):
     assert not Invitation.objects.exists()
 
 
-def test_the_last_administrator_cannot_leave(admin, founder, alice):
+def test_the_last_administrator_cannot_leave_even_if_alone(admin, founder):
     assert "Make somebody else an administrator first" in admin.post(page_of(founder)).text
     assert User.objects.members().contains(founder)
 

@@ -98,7 +98,7 @@ def write_versions(tweet_ids):
 def test_any_number_of_messages_can_be_read(write, alice):
     ids = write(400)
     TweetMedia.objects.bulk_create(TweetMedia(pk=id, tweet_id=id) for id in ids)
-    assert tweets.TWEETS_PER_CALL * len(orjson.dumps(ALT * MAX_PER_TWEET)) > MAX_MESSAGE_BYTES
+    assert len(ids) * len(orjson.dumps(ALT * MAX_PER_TWEET)) > MAX_MESSAGE_BYTES
 
     assert len(tweets.get_tweets(ids)) == 400
     assert len(tweets.get_readable(ids, viewer_id=alice.id)) == 400
@@ -112,7 +112,7 @@ def test_a_batch_of_messages_full_of_hashtags_fits(write):
     message = replace(message, addressed_ids=reader_ids, parent_url=URL * 4)
 
     assert len(message.entities.hashtags) > 1600
-    assert tweets.TWEET.to_proto(message).ByteSize() * tweets.TWEETS_PER_CALL < MAX_RESPONSE_BYTES
+    assert tweets.TWEET.to_proto(message).ByteSize() * tweets.TWEETS_PER_CALL < MAX_MESSAGE_BYTES
 
 
 def test_a_thread_and_notifications_full_of_hashtags_and_quotes_fit(write, alice, sign_in):
@@ -124,7 +124,7 @@ def test_a_thread_and_notifications_full_of_hashtags_and_quotes_fit(write, alice
     size_with_quote = 2 * len(response.content)
     thread_length = MAX_ANCESTORS + 1 + MAX_CONTINUED_POSTS + MAX_LIMIT + 10  # ten nested replies
     assert size_with_quote * thread_length < MAX_RESPONSE_BYTES
-    assert size_with_quote * notifications.NOTIFICATIONS_PER_CALL < MAX_RESPONSE_BYTES
+    assert size_with_quote * notifications.NOTIFICATIONS_PER_CALL < MAX_MESSAGE_BYTES
 
 
 def test_a_full_page_of_replies_can_be_read(write, read):

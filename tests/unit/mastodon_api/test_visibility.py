@@ -14,7 +14,7 @@ from tests.support.visitors.third_party import AppClient, app_of
 from tests.unit.access import test_visibility_table as ours
 from tests.unit.access.test_visibility_table import clean_index  # noqa: F401 fixture
 from tests.unit.mastodon_api.scenario import ENDPOINTS
-from tweets.models import Tweet
+from tweets.models import Tweet, TweetMedia
 
 ONE = "GET /tweet/<tweet_id>"
 REQUESTS = "GET /users/me/notifications/requests"
@@ -119,7 +119,7 @@ def act(scenario: ours.Scenario, route: str, row: str = "") -> Ask:
             if method == "PUT":
                 params["poll"] = {"options": ["a", "b"]}
                 params["media_ids"] = [
-                    str(one.pk) for one in ours.TweetMedia.objects.filter(tweet_id=tweet.id)
+                    str(one.pk) for one in TweetMedia.objects.filter(tweet_id=tweet.id)
                 ]
             response = app.ask(method, path.replace("<id>", str(tweet.id)), **params)
             signs.append(sign(response, tweet))

@@ -200,6 +200,7 @@ def sessions(request: Request) -> HttpResponse:
     """Lists the visitor's sessions. A POST ends all of them."""
     if request.method != "POST":
         listing = accounts.list_sessions(cursor=request.GET.get("cursor") or None)
+        listing |= accounts.list_password_links()
         return render_page(request, "settings_sessions.html", methods=_LOGIN_METHODS, **listing)
     return _leave(request, accounts.end_sessions, "You are logged out everywhere.")
 

@@ -187,3 +187,12 @@ def test_without_mail_the_page_promises_no_link(db: None, settings: Settings, pa
 
     assert "Ask an administrator" in page
     assert 'name="email"' not in page
+
+
+def test_the_list_of_sessions_keeps_the_notice(browser: Client, alice: User) -> None:
+    press_button(browser, alice)
+    User.objects.filter(id=alice.id).update(last_login=timezone.now() + timedelta(days=8))
+    member = Client()
+    member.post("/login", {"email": alice.email, "password": PASSWORD})
+
+    assert NOTICE in member.get("/settings/sessions").text

@@ -187,3 +187,28 @@ def test_doctor_warns_while_members_have_no_administrator(founder: User, alice: 
     [finding] = check_administrators()
     assert finding.is_warning
     assert "createsuperuser" in finding.remedy
+
+
+@pytest.mark.parametrize("is_linked", [False, True])
+def test_a_successor_who_cannot_open_the_admin_does_not_count(
+    founder: User, alice: User, settings: Settings, is_linked: bool
+) -> None:
+    settings.ADMIN_TWO_FACTOR = True
+    User.objects.filter(id=alice.id).update(is_staff=True, is_superuser=True)
+    if is_linked:
+        Identity.objects.create(user_id=alice.id, logged_in_at=timezone.now(), is_expired=True)
+
+    with pytest.raises(Conflict):
+        set_role(user_id=founder.id, role=MEMBER)
+    assert len(list(check_administrators())) == 1
+
+
+@pytest.mark.parametrize("path", ["/users/me/factors", "/users/me/factors/authenticator"])
+def test_the_last_administrator_keeps_the_factor(
+    founder: User, alice: User, settings: Settings, path: str
+) -> None:
+    client = enrol(founder).client
+    settings.ADMIN_TWO_FACTOR = True
+
+    assert client.delete(path).status_code == 409
+    assert client.get("/users/me/factors").json()["authenticator"]
