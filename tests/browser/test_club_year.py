@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Page, expect
 
+from deploy.local.conditions import wait_until
 from tests.browser.steps import add_app, ignore_status, press
 from tests.browser.test_handover import PHONE, choose_role, open_member
 from tests.browser.test_uploading import choose, wait_until_ready
@@ -156,6 +157,7 @@ def share_photos(fay: Visitor, emil: Visitor) -> None:
 
 
 def recover_password(founder: Visitor, member: Visitor) -> None:
+    member.page.goto("about:blank")
     member.page.context.clear_cookies()
     member.page.goto("/forgot")
     expect(member.page.get_by_text("This site sends no e-mail.")).to_be_visible()
@@ -180,6 +182,8 @@ def leave(founder: Visitor, fay: Visitor, emil: Visitor, look: Look) -> None:
     press(founder.page, "Mark as left")
     expect(founder.page.get_by_role("link", name="Readmit")).to_be_visible()
 
+    # A process takes a few seconds to learn that a session has ended.
+    wait_until(lambda: "/login" in fay.page.request.get("/home").url)
     fay.page.goto("/home")
     fay.page.get_by_label("E-mail").fill("fay")
     fay.page.get_by_label("Password").fill(PASSWORD)
