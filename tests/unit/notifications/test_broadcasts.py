@@ -112,7 +112,7 @@ def test_a_bell_adds_no_second_notification(admin, founder, sign_in, alice, noti
     notify(admin, news)
 
     assert notified(alice) == ["post by founder"]
-    call_command("audit", wait=0)
+    call_command("audit", "--only=notifications", wait=0)
 
 
 @pytest.mark.parametrize("cause", ["suspended", "left", "blocked", "blocking", "muting"])

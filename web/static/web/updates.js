@@ -1,7 +1,6 @@
 // Changes the page when live events arrive. Nothing moves while the user reads: new tweets wait behind a button,
 // and a tweet that is gone leaves its place empty.
 import { conversation } from "./threads.js";
-import { showTimes } from "./times.js";
 import { toast } from "./toast.js";
 
 const MAX_WATCHED_TWEETS = 100;
@@ -75,14 +74,7 @@ const newItems = {
   },
 };
 
-// The hidden tweet keeps its size.
-function hide(tweet, reason) {
-  if (tweet.classList.contains("gone")) return;
-  if (tweet.contains(document.activeElement)) tweet.focus({ preventScroll: true });
-  tweet.classList.add("gone");
-  for (const video of tweet.querySelectorAll("video")) video.remove(); // stops playback
-  tweet.append(Object.assign(document.createElement("p"), { className: "reason", textContent: reason }));
-}
+const hide = (tweet, reason) => import("./changed_tweets.js").then((module) => module.hide(tweet, reason));
 
 // Updates a link such as "3 likes".
 export function showNumber(link, number, word) {
@@ -107,22 +99,8 @@ export const handlers = {
     if (tweet.author?.username !== visitor) add();
     else setTimeout(add, OWN_TWEET_DELAY_MS);
   },
-  async tweet_edited({ id, filtered }) {
-    if (!tweetsOf(id).length) return;
-    const response = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } });
-    if (!response.ok) return;
-    const card = new DOMParser().parseFromString(await response.text(), "text/html");
-    for (const tweet of tweetsOf(id)) {
-      // The card was rendered with the filters for threads, so it must not unfold a muted tweet.
-      if ((filtered || tweet.querySelector(".filtered")) && !card.querySelector(".filtered")) continue;
-      for (const selector of [":scope > header", ":scope > .text"]) {
-        const replacement = card.querySelector(".tweet").querySelector(selector).cloneNode(true);
-        if (tweet.matches(".focus")) replacement.querySelector(".when:has(time)")?.remove(); // its time is below the text
-        tweet.querySelector(selector).replaceChildren(...replacement.childNodes);
-      }
-      showTimes(tweet);
-      window.htmx.process(tweet); // activates the buttons of a poll
-    }
+  tweet_edited({ id, filtered }) {
+    if (tweetsOf(id).length) import("./changed_tweets.js").then(({ showEdit }) => showEdit(id, filtered));
   },
   tweet_deleted({ id }) {
     for (const tweet of tweetsOf(id)) hide(tweet, "This post was deleted.");
