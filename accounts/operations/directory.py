@@ -9,21 +9,18 @@ from common.http.pagination import DEFAULT_LIMIT
 from common.site.members_only import require_members_only
 from hydration.shapes import Json
 from operations import responses
-from operations.declaring import OptionalAuth, SignedIn, operation
+from operations.declaring import SignedIn, operation
 
 
 @lists_people("GET /directory", user_with_relation(), query=DirectoryQuery, errors=[404])
-def list_directory(
-    caller: OptionalAuth, cursor: str | None = None, limit: int = DEFAULT_LIMIT
-) -> Json:
+def list_directory(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List the members of a members-only site.
 
-    It needs a token, and other sites respond with 404. The order is by username. It leaves out
-    accounts that are suspended, hidden or have left, blocks in either direction, and people who do
-    not want to be discovered.
+    Other sites respond with 404. The order is by username. It leaves out accounts that are
+    suspended, hidden or have left, blocks in either direction, and people who do not want to be
+    discovered.
     """
     require_members_only()
-    assert caller.viewer_id is not None  # such a site has refused a caller without a token
     people, next_cursor = directory.list_by_username(caller.viewer_id, cursor=cursor, limit=limit)
     return {"users": list(map(serialize_person, people)), "next": next_cursor}
 

@@ -65,7 +65,7 @@ GET     /users/<name>/followers                             200     200    200  
 GET     /users/<name>/following                             200     200    200    401        200
 GET     /users/me/blocks                                    401     200    200    401        200
 GET     /users/me/mutes                                     401     200    200    401        200
-GET     /directory                                          404     404    404    401        404
+GET     /directory                                          401     404    404    401        404
 GET     /users/me/suggestions                               401     200    200    401        200
 GET     /users/me/tags                                      401     200    200    401        200
 POST    /tags/<tag>/follow                                  401     200    200    401        200
