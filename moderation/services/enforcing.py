@@ -10,12 +10,14 @@ from datetime import datetime
 from django.db.models import Min, QuerySet
 from django.utils import timezone
 
+from common.database.transactions import atomic
 from common.errors import OUTAGES, Conflict, Unavailable
 from common.observability.metrics import MODERATION_WAIT
 from grpc_services.clients import enforcement
 from messaging import periodic
 from messaging.watches import Now
 from moderation.models import ACCOUNT_KINDS, REMOVAL_KINDS, Action, Case, Kind
+from moderation.services import cases
 
 _BATCH_SIZE = 100
 
@@ -31,11 +33,29 @@ def enforce(action: Action) -> None:
         log.warning("action %s waits for a service: %s", action.id, error)
         return
     except Conflict as error:  # two administrators have suspended each other at once
-        log.warning("action %s waits, because it was refused: %s", action.id, error)
+        _undo_refused(action, reason=str(error))
         return
     # An action that was undone during the call stays due.
     Action.objects.filter(id=action.id, undone_at__isnull=not is_undone).update(due_at=None)
     action.due_at = None
+
+
+def _undo_refused(action: Action, *, reason: str) -> None:
+    """Undoes an action that had no effect. A retry could suspend the account months later."""
+    now = timezone.now()
+    with atomic("moderation"):
+        cases.lock_case(action.case_id)
+        if Action.objects.filter(id=action.id, undone_at=None).update(undone_at=now, due_at=None):
+            action.reports.update(closed_at=None, closed_by=None)
+            cases.recount_open_reports_and_appeals(action.case)
+            cases.log(
+                "undo",
+                f"action {action.id}; {action.kind} was refused: {reason}",
+                moderator=action.moderator,
+                user_id=action.case_id,
+                notifies=True,
+            )
+    action.undone_at, action.due_at = now, None
 
 
 def _apply(action: Action, *, is_lifted: bool) -> None:

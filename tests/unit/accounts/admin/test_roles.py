@@ -16,7 +16,7 @@ from accounts.models import Identity, User
 from accounts.selectors.roles import MEMBER, MODERATOR, select_administrators
 from accounts.services.roles import set_role
 from common.errors import Conflict
-from moderation.models import Action, Case
+from moderation.models import Action, Case, LogEntry
 from moderation.services.enforcing import enforce
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.features.factors import enrol
@@ -151,13 +151,15 @@ def test_the_last_active_administrator_stays(
     assert list(select_administrators()) == [founder]
 
 
-def test_a_decision_to_suspend_the_last_administrator_waits(founder: User, alice: User) -> None:
+def test_a_decision_to_suspend_the_last_administrator_is_undone(founder: User, alice: User) -> None:
     case = Case.objects.create(id=founder.id, username="founder")
 
     enforce(case.actions.create(id=1, kind="suspend", due_at=timezone.now()))
 
     assert list(select_administrators()) == [founder]
-    assert Action.objects.get().due_at
+    action = Action.objects.get()
+    assert (action.is_lifted, action.due_at) == (True, None)
+    assert "an administrator first" in LogEntry.objects.get(step="undo").detail
 
 
 def test_the_only_member_can_delete_the_account(founder: User, sign_in: SignIn) -> None:
