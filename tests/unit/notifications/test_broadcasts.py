@@ -252,3 +252,9 @@ def test_unsubscribing_leaves_the_mail_about_mentions_on(admin, founder, news, s
     assert deliver_now() == {}
     assert MailSetting.objects.get().choices["mentions"]
     assert 'name="broadcasts">' in log_in(alice).get("/settings/notifications").text
+
+
+def test_a_site_without_mail_offers_no_choice_about_it(founder, alice, settings):
+    settings.DEFAULT_FROM_EMAIL = ""
+
+    assert 'name="broadcasts"' not in log_in(alice).get("/settings/notifications").text

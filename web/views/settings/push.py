@@ -120,9 +120,10 @@ def _find_mail_setting() -> Json | None:
 
 
 def _find_broadcast_setting() -> bool | None:
-    """Returns None on a public site, and while accounts is down."""
+    """Returns None on a public site, on a site without mail, and while accounts is down."""
     try:
-        return accounts.get_preferences()["mails_broadcasts"] if settings.MEMBERS_ONLY else None
+        is_offered = settings.MEMBERS_ONLY and accounts.get_site()["sends_email"]
+        return accounts.get_preferences()["mails_broadcasts"] if is_offered else None
     except Unavailable:
         return None
 
