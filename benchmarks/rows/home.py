@@ -80,20 +80,28 @@ def prepare_everybody(testbed: Testbed) -> Comparison:
     base_url, process = testbed.web({"MEMBERS_ONLY": "on"}, threads=4)
     connection = testbed.connect(base_url)
 
+    def request_tab(tab: str, user: User) -> bytes:
+        return request("GET", f"/home?tab={tab}", headers={"Cookie": cookies_of(user)})
+
+    def is_full(page: bytes) -> bool:
+        return connection.fetch(page).body.count(b'data-id="') >= PAGE_SIZE
+
+    # Everybody is full for all readers, so a short feed would be a baseline of less work.
+    full_readers = [user for user in readers if is_full(request_tab("following", user))]
+    if not full_readers:
+        raise CheckFailed("no reader has a full page")
+
     def timed(tab: str) -> Measure:
-        def check(response: Response) -> None:
-            is_full = response.body.count(b'data-id="') >= PAGE_SIZE
-            if not is_full or f'data-tab="{tab}"'.encode() not in response.body:
-                raise CheckFailed(f"unexpected page with status {response.status}")
+        pages = [request_tab(tab, user) for user in full_readers]
 
         def measure() -> Sample:
             watch = testbed.start_stopwatch(POSTGRES, REDIS)
-            for page in requests:
-                check(connection.fetch(page))
-            return watch.stop_for_cpu(len(requests))
+            if not all(map(is_full, pages)):
+                raise CheckFailed(f"the tab {tab} has no full page")
+            return watch.stop_for_cpu(len(pages))
 
-        path = f"/home?tab={tab}"
-        requests = [request("GET", path, headers={"Cookie": cookies_of(user)}) for user in readers]
+        if f'data-tab="{tab}"'.encode() not in connection.fetch(pages[0]).body:
+            raise CheckFailed(f"Home does not show the tab {tab}")
         return measure
 
     return Comparison(ours=timed("everybody"), baseline=timed("following"), pid=process.pid)
