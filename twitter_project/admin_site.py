@@ -23,6 +23,7 @@ from django.utils.functional import SimpleLazyObject
 from django.utils.module_loading import import_string
 
 from accounts import selectors, services
+from accounts.mail import texts
 from accounts.models import User
 from accounts.selectors.waiting import count_waiting
 from common.errors import ServiceError, TooMany, Unavailable
@@ -88,6 +89,7 @@ class Site(AdminSite):
             "site_icon": profile.images["icon"]
             if profile.has_logo and "web" in settings.SERVICES
             else "",
+            "sends_email": texts.can_send(),
             "waiting": SimpleLazyObject(partial(_find_waiting, request)),
             "microblog_version": describe_version(),
         }

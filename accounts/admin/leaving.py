@@ -36,7 +36,8 @@ class MarkAsLeft(_MembershipTask):
             user_id=self.member.id, by_superuser=self.actor.is_superuser
         )
         warn_of_withdrawn_invitations(self.request, num_withdrawn)
-        self.log("Marked as left.")
+        if not self.member.has_left:
+            self.log("Marked as left.")
         return self.finish(f"@{self.member} has left. Their posts stay.")
 
 
@@ -48,5 +49,6 @@ class Readmit(_MembershipTask):
 
     def perform(self, values: dict[str, Any]) -> HttpResponse:
         leaving.readmit(user_id=self.member.id, by_superuser=self.actor.is_superuser)
-        self.log("Readmitted.")
+        if self.member.has_left:
+            self.log("Readmitted.")
         return self.finish(f"@{self.member} is a member again.")

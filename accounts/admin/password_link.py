@@ -7,6 +7,7 @@ from django.http import HttpResponse
 
 from accounts.admin.member_tasks import MemberTask, ReasonForm
 from accounts.services.auth.password_links import check_link_allowed, make_password_link
+from common.errors import Conflict
 
 
 class MakePasswordLink(MemberTask):
@@ -16,6 +17,13 @@ class MakePasswordLink(MemberTask):
 
     def check(self) -> None:
         check_link_allowed(self.member, maker=self.actor)
+        # Reloading the page with the link sends its form again, which would void that link.
+        epoch = str(self.member.session_epoch)
+        if self.request.POST.get("epoch", epoch) != epoch:
+            raise Conflict(
+                "no new link was made, because this form is out of date. A link that you have "
+                "copied still works, unless it was used or replaced"
+            )
 
     def perform(self, values: dict[str, Any]) -> HttpResponse:
         """Shows the link in this response only, so that no cookie or table holds it."""

@@ -26,6 +26,7 @@ from accounts.admin.member_tasks import MemberTask
 from accounts.admin.password_link import MakePasswordLink
 from accounts.admin.user_filters import RoleFilter, StateFilter
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
+from accounts.mail import texts
 from accounts.models import Follow, FormerUsername, Invitation, User, UserQuerySet
 from accounts.profiles import load_fields
 from accounts.selectors.invitations import is_open
@@ -92,7 +93,8 @@ class UserAdmin(LargeTableAdmin):
             "suspended": not user.is_active,
             "has left": user.has_left,
             "hidden": user.limited,
-            "unconfirmed": not user.has_trusted_email and not user.is_remote,
+            # Nobody can confirm an address on a site without mail.
+            "unconfirmed": texts.can_send() and not (user.has_trusted_email or user.is_remote),
             "on another server": user.is_remote,
         }
         return ", ".join(label for label, applies in states.items() if applies) or "active"

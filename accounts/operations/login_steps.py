@@ -21,8 +21,9 @@ def read_pending_login(caller: NoToken, secret: str) -> Json:
 
 @operation("GET", internal=True, body=serializers.LinkBody)
 def read_reset_link(caller: NoToken, link: str) -> Json:
-    """Returns which factors the page can ask for."""
-    return _describe_factors(services.get_link_owner(link))
+    """Returns the owner's name, and which factors the page can ask for."""
+    user = services.get_link_owner(link)
+    return _describe_factors(user) | {"username": user.username}
 
 
 @operation("POST", internal=True, rate="login", body=serializers.SecondStepBody)

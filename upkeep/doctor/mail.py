@@ -28,7 +28,7 @@ def check_mail() -> Iterator[Finding]:
     if not texts.can_send() or ".console." in settings.EMAIL_BACKEND:
         text = "no e-mail is sent, so nobody can confirm an address"
         if settings.PASSWORD_LOGIN:
-            text += " or reset a password"
+            text += " or reset a password without an administrator"
         if settings.REGISTRATION == "approval":
             text += ", and applicants get no answer"
         yield Finding("mail", text, "set EMAIL_FROM and EMAIL_URL", is_warning=True)

@@ -47,6 +47,7 @@ def voters(request: Request, name: str, tweet_id: str) -> HttpResponse:
         cursor=listing["next"],
         voters=listing["users"],
         poll=tweet["poll"],
+        question=tweet.get("content_warning") or tweet["content"],
         back=chat_or_tweet_url(tweet),
     )
 

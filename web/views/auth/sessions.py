@@ -142,8 +142,10 @@ def _choose_password(request: Request, link: str) -> HttpResponse:
             response = redirect("/home")
             sign_in(request, response, session)
             return response
-    with suppress(ServiceError):  # sending the form reports an outdated link or an outage
+    try:
         context["factors"] = accounts.read_reset_link(link)
+    except ServiceError as error:  # sending the form reports an outage
+        context["is_outdated"] = "link" in errors_by_field(error)
     return render_page(request, "reset.html", **context)
 
 

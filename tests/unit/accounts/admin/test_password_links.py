@@ -71,6 +71,27 @@ def test_making_a_link_ends_sessions_warns_and_is_recorded_without_the_link(
     assert profile["last_seen_on"]
 
 
+def test_reloading_the_page_leaves_the_link_working(browser: Client, alice: User) -> None:
+    path = f"/admin/accounts/user/{alice.id}/password_link/"
+    [epoch] = LexborHTMLParser(browser.get(path).text).css("[name=epoch]")
+    form = {"reason": "She called.", "epoch": epoch.attributes["value"]}
+    [url] = LexborHTMLParser(browser.post(path, form).text).css(".invitation")
+
+    assert "No new link was made" in browser.post(path, form).text
+    assert use_link(url.text().partition("link=")[2]).status_code == 200
+
+
+def test_a_used_link_says_so_before_it_asks_for_a_password(browser: Client, alice: User) -> None:
+    link = make_link(browser, alice)
+    assert "@alice" in Client().get("/forgot", {"link": link}).text
+    use_link(link)
+
+    page = Client().get("/forgot", {"link": link}).text
+
+    assert "This link has expired or was used" in page
+    assert "new_password" not in page
+
+
 def test_a_request_without_a_reason_changes_nothing(browser: Client, alice: User) -> None:
     assert "This field is required" in press_button(browser, alice, reason=" ").text
     assert User.objects.get(id=alice.id).session_epoch == alice.session_epoch
