@@ -146,7 +146,7 @@ class QueueAdmin(LargeTableAdmin):
     def changelist_view(
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
     ) -> HttpResponse:
-        return super().changelist_view(request, {"title": "Reported accounts"})
+        return super().changelist_view(request, {"title": "Reports"})
 
     def change_view(
         self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any

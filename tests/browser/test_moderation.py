@@ -132,7 +132,7 @@ def test_a_report_leads_to_a_suspension_whose_appeal_is_granted(
     admin.get_by_role("link", name="Admin").click()
     look(moderator, "login")
     enter_admin(moderator)
-    admin.get_by_role("link", name="Reported accounts", exact=True).click()
+    admin.get_by_role("link", name="Reports", exact=True).last.click()
     expect(admin.get_by_role("link", name="@dave")).to_be_visible()
     look(moderator, "queue")
     admin.get_by_role("link", name="@dave").click()
