@@ -14,6 +14,7 @@ from federation.protocol.properties import (
     get_uri,
     list_objects,
 )
+from federation.protocol.stored import as_json
 from hydration.shapes import Json
 
 # The object of these activities is a user. That of the other undoable ones is a tweet.
@@ -30,10 +31,7 @@ _MAX_COMMENT_LENGTH = 5000
 
 
 class Activity(NamedTuple):
-    """The parts of an activity that the site uses.
-
-    Release 0.5.0 cannot read a stored activity with a new field.
-    """
+    """The parts of an activity that the site uses. A new field needs a default."""
 
     type: str
     actor_uri: str
@@ -123,7 +121,7 @@ def _read_post_change(document: Json, type: str, actor_uri: str) -> Activity:
         raise Dropped("malformed")
     if type == "Delete":
         return Activity(DELETE_POST, actor_uri, post_uri=post_uri)
-    post = read_post(object, document)._asdict() if object.keys() - {"id", "type"} else None
+    post = as_json(read_post(object, document)) if object.keys() - {"id", "type"} else None
     return Activity(SAVE_POST, actor_uri, post_uri=post_uri, post=post)
 
 

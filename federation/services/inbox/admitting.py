@@ -17,6 +17,7 @@ from federation.models import Actor, Holder, Incoming, Job, KeyFetch, Unverified
 from federation.protocol import uris
 from federation.protocol.incoming import DELETE_POST, SAVE_POST, Activity, read_activity
 from federation.protocol.signatures import Signature
+from federation.protocol.stored import as_json
 from federation.selectors import policies
 from federation.services import lanes, refusals
 from federation.services.delivery import hosts
@@ -103,7 +104,7 @@ def admit_activity(signature: Signature, document: Json) -> None:
         _require_fetchable(key_fetch)
     # This applies to a request for the pool, too, because nothing refuses it once it is verified.
     pool.require_room(MAX_INCOMING_PER_HOST - backlog)
-    values = activity._asdict()
+    values = as_json(activity)
     if signer is None:
         pool.add(signature, Unverified(activity=values))
         return

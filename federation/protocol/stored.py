@@ -1,0 +1,15 @@
+"""Turns activities and posts into the JSON in which they wait."""
+
+from typing import NamedTuple
+
+from hydration.shapes import Json
+
+
+def as_json(record: NamedTuple) -> Json:
+    """Leaves out the fields that have their default, because 0.5.0 fails on an unknown field."""
+    defaults = record._field_defaults
+    return {
+        name: value
+        for name, value in record._asdict().items()
+        if name not in defaults or value != defaults[name]
+    }
