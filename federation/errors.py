@@ -20,6 +20,7 @@ REASONS = {
     "not_permitted": "A block, a suspension or a setting forbids it.",
     "not_public": "The repost is neither public, nor for the followers of a locked account.",
     "reports_rejected": "The rule for its domain rejects reports.",
+    "restricted": "A profile or a thread lists a post that is neither public nor unlisted.",
     "reused_id": "An earlier activity had the same id.",
     "too_large": "A document is too large.",
     "too_many_redirects": "A URL redirects more than three times.",

@@ -15,7 +15,7 @@ from federation.services.delivery import (
 )
 from federation.services.delivery.publishing import NewEntry
 from federation.services.delivery.queueing import Broadcast
-from federation.services.remote import download_queue, restricting
+from federation.services.remote import download_queue, fill_queue, restricting
 from grpc_services.clients import accounts
 from messaging import events
 from messaging.worker import Handler, Worker
@@ -121,6 +121,10 @@ def queue_downloads(batch: Sequence[events.ImagesRequested]) -> None:
     download_queue.queue_posts({event.tweet_id: event.user_id for event in batch})
 
 
+def fetch_poll_results(batch: Sequence[events.PollEnded]) -> None:
+    fill_queue.queue_ended_polls({event.tweet_id: event.author_id for event in batch})
+
+
 def queue_next_slices(batch: Sequence[events.DeliverySliced]) -> None:
     for event in batch:
         broadcast = Broadcast(*(getattr(event, name) for name in Broadcast._fields))
@@ -163,6 +167,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.liked": sync_likes,
     "tweet.deleted": publish_deletions,
     "tweet.images_requested": queue_downloads,
+    "poll.ended": fetch_poll_results,
     "user.suspended": publish_profiles,
     "user.deleted": forget_users,
     "user.blocked": sync_blocks,
@@ -183,6 +188,7 @@ WORKER = Worker(
         "federation.services.jobs.look_up_for_imports",
         "federation.services.jobs.refresh_people",
         "federation.services.jobs.fetch_images",
+        "federation.services.jobs.fill_profiles_and_threads",
         "federation.services.jobs.measure_federation",
         "federation.services.remote.unused_people.prune_people",
     ),

@@ -5,6 +5,7 @@ from collections.abc import Container, Mapping
 from common.permissions import Decision, Rule
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
+from grpc_services.domain.constants import PUBLIC, UNLISTED
 
 # Actions that the admin offers to staff, by model.
 STAFF_MAY: Mapping[str, Container[str]] = {
@@ -40,3 +41,9 @@ def share_entry(entry: Tweet, profiles: Mapping[int, LocalProfile]) -> Decision:
         for id, user_id in owner_ids.items()
     )
     return has_consent and (bool(entry.url) or not entry.imported)
+
+
+@Rule
+def fill_thread(*, is_remote: bool, visibility: str) -> Decision:
+    """Decides whether the site may ask for a post again, and for its replies."""
+    return is_remote and visibility in (PUBLIC, UNLISTED)

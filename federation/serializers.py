@@ -26,3 +26,12 @@ class CheckBody(StrictSerializer):
 
 class LookupQuery(serializers.Serializer[Any]):
     lookup_id = IdField()
+
+
+class FillBody(StrictSerializer):
+    subject_id = IdField()
+    is_post = serializers.BooleanField()
+
+
+class FillQuery(serializers.Serializer[Any]):
+    subject_id = IdField()

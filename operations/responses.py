@@ -140,6 +140,7 @@ class ThreadPage(Page):
 class ContextResponse(TypedDict):
     ancestors: list[Tweet]
     descendants: list[Tweet]
+    is_remote: NotRequired[bool]  # version 0.5.0 lacks it
 
 
 class VersionPage(Page):

@@ -19,6 +19,7 @@ from messaging import wakeup
 from tweets import services
 from tweets.selectors import listings, profiles, remote
 from tweets.services.remote import images as remote_images
+from tweets.services.remote.pins import replace_pins
 from tweets.services.remote.posts import delete_post, save_post
 
 
@@ -66,6 +67,15 @@ class FederationServicer:
             request.uri, user_id=parse_id(request.user_id) or 0, frees_uri=request.frees_uri
         )
         return pb.DeleteRemoteTweetRes()
+
+    def SetRemotePins(
+        self, request: pb.SetRemotePinsReq, context: grpc.ServicerContext
+    ) -> pb.SetRemotePinsRes:
+        check_size("tweet_ids", request.tweet_ids, remote_tweets.MAX_PINS)
+        user_id = require_id(request.user_id, "user")
+        require_remote(user_id)
+        tweet_ids = read_ids("tweet_ids", request.tweet_ids)
+        return pb.SetRemotePinsRes(has_changed=replace_pins(tweet_ids, user_id=user_id))
 
     def FindRemoteTweets(
         self, request: pb.FindRemoteTweetsReq, context: grpc.ServicerContext

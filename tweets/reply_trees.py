@@ -102,6 +102,7 @@ def read_context(tweet: ThreadPosition, *, viewer_id: int | None) -> Json:
     return {
         "ancestors": [top_tweets[id] for id in ancestors.ids if id in top_tweets],
         "descendants": descendants,
+        "is_remote": "url" in top_tweets[tweet.id],
     }
 
 

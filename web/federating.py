@@ -10,8 +10,9 @@ from accounts import operations as accounts
 from common.errors import NotFound, ServiceError, Unavailable
 from common.fediverse.ids import MEDIA_TYPES, tweet_uri, user_uri
 from federation import operations as federation
-from operations.json_types import User
+from operations.json_types import Tweet, User
 from tweets import operations as tweets
+from web.pages.rendering import is_partial
 from web.visitors import COOKIE_LIFETIME, DECIDED_COOKIE, Request
 
 # A redirect to the origin would let that server supply the document for a URL of ours.
@@ -63,6 +64,14 @@ def must_share_to_follow(request: Request, user: User) -> bool:
     if not (settings.FEDERATES and request.visitor and "@" in user["username"]):
         return False
     return not accounts.get_account()["user"].get("federates")
+
+
+def start_fill(request: Request, subject: User | Tweet, *, is_post: bool) -> str | None:
+    """Has a remote profile or thread completed for a member. Returns its id while that runs."""
+    is_first_page = not (is_partial(request) or request.GET.get("cursor"))
+    if not (settings.FEDERATES and request.visitor and "url" in subject and is_first_page):
+        return None
+    return subject["id"] if federation.request_fill(subject["id"], is_post=is_post) else None
 
 
 def remember_decided(response: HttpResponse) -> None:

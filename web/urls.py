@@ -15,6 +15,7 @@ from web.views import (
     drafting,
     drafts,
     explore,
+    fills,
     lists,
     live,
     members,
@@ -205,8 +206,9 @@ FORMS = {
     f"{_TWEET}/edit": tweets.edit,
     f"{_TWEET}/delete": tweets.delete,
 }
-# These forms exist only on a site that federates.
+# These pages and forms exist only on a site that federates.
 FEDERATING_FORMS = {
+    "fills/<int:subject_id>": fills.state,
     "settings/servers": domain_blocks.overview,
     "settings/servers/of/<int:user_id>": domain_blocks.of_person,
 }

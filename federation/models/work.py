@@ -15,6 +15,7 @@ class Job(models.TextChoices):
     LOOK_UP = "look_up"
     IMAGE = "image"
     IMPORT = "import"
+    FILL = "fill"
 
 
 class Lane(models.Model):

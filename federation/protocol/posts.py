@@ -109,6 +109,9 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
         if not all(file.url for file in files) and url not in text:
             text = f"{text}\n{url}".strip()  # only its own page can show such an attachment
     files = [*{file.url: file for file in files if file.url}.values()][:MAX_FILES]
+    if files and not any(file.is_image for file in files):
+        video_url = _find_video(attachments)
+        files = [file._replace(is_image=file.url == video_url) for file in files]
     if not text and not files:
         text, has_warning = warning, False
         if not text or is_invisible(text):
@@ -264,10 +267,22 @@ def _read_quote(document: Json, text: str) -> str:
     return "" if url in text or "RE: https://" in text else f"RE: {url}"
 
 
-def _read_attachment(attachment: Json) -> RemoteFile:
-    media_type = get_text(attachment, "mediaType") or get_text(
-        get_object(attachment, "url"), "mediaType"
+def _find_video(attachments: Sequence[Json]) -> str:
+    """Returns the URL of the first video, or ""."""
+    urls = (
+        _read_attachment(attachment).url
+        for attachment in attachments
+        if _read_media_type(attachment).startswith("video/") or get_type(attachment, ["Video"])
     )
+    return next(filter(None, urls), "")
+
+
+def _read_media_type(attachment: Json) -> str:
+    return get_text(attachment, "mediaType") or get_text(get_object(attachment, "url"), "mediaType")
+
+
+def _read_attachment(attachment: Json) -> RemoteFile:
+    media_type = _read_media_type(attachment)
     may_be_image = not media_type and bool(get_type(attachment, ["Image", "Document"]))
     return _build_file(
         get_uri(attachment, "url") or get_uri(attachment, "href") or get_uri(attachment, "id"),

@@ -17,7 +17,7 @@ from common.outgoing import client as outgoing
 from federation.errors import Dropped, Missing, Postponed, UrlFailed
 from federation.models import SITE_ID
 from federation.protocol import host_meta, properties, signatures, uris
-from federation.protocol.properties import get_text
+from federation.protocol.properties import get_text, get_type
 from federation.protocol.remote_actors import read_webfinger
 from federation.selectors import policies
 from federation.services import keys
@@ -30,7 +30,7 @@ Task: TypeAlias = Generator[Future[Any] | None, None, T]
 MAX_REQUESTS = 50
 MAX_REDIRECTS = 3
 MAX_SECONDS = 60.0  # for all requests of one row
-_ACCEPT_IMAGE = "image/*"
+_ACCEPT_IMAGE = "image/*, video/*"
 _ACCEPT_JRD, _ACCEPT_XRD = "application/jrd+json, application/json", "application/xrd+xml"
 _MAX_HOST_META_BYTES = 20_000
 _PROFILE = "https://www.w3.org/ns/activitystreams"
@@ -40,11 +40,15 @@ _ACCEPT = f'{MEDIA_TYPE}, application/ld+json; profile="{_PROFILE}"'
 class Fetcher:
     """Makes the requests for one row of waiting work. It raises `Dropped` or `Postponed`."""
 
-    def __init__(self, client: outgoing.Client) -> None:
+    def __init__(self, client: outgoing.Client, max_requests: int = MAX_REQUESTS) -> None:
         self._client = client
-        self._num_requests = 0
+        self._num_requests, self._max_requests = 0, max_requests
         self._last_start = time.monotonic() + MAX_SECONDS - outgoing.TIMEOUT_SECONDS
         self._silent_hosts: set[str] = set()
+
+    @property
+    def is_exhausted(self) -> bool:
+        return self._num_requests >= self._max_requests or time.monotonic() > self._last_start
 
     def get_document(self, uri: str) -> Task[Json]:
         """Returns the document with exactly this id."""
@@ -52,6 +56,22 @@ class Fetcher:
         if not is_at_own_id or get_text(document, "id") != uri:
             raise Dropped("wrong_origin")
         return document
+
+    def find_document(self, uri: str) -> Task[Json | None]:
+        """Works like `get_document`, and returns None if the host says that it is gone."""
+        try:
+            document = yield from self.get_document(uri)
+        except Missing:
+            return None
+        return None if get_type(document, ["Tombstone"]) else document
+
+    def get_page(self, url: str, *, host: str) -> Task[Json]:
+        """Returns a collection or one of its pages from this host. Its id need not be its URL."""
+        if uris.host_of(url) == host:
+            final_url, document = yield from self._get_json(url)
+            if uris.host_of(final_url) == host:
+                return document
+        raise Dropped("wrong_origin")
 
     def get_document_of_page(self, url: str) -> Task[Json]:
         """Returns the document for an id or a page. Only the copy at its own id can be trusted."""
@@ -62,11 +82,14 @@ class Fetcher:
 
     def get_any_document(self, url: str) -> Task[tuple[Json, bool]]:
         """Returns a document, and whether it is at its own id. Only then can it be trusted."""
+        final_url, document = yield from self._get_json(url)
+        return document, uris.find_url(get_text(document, "id")) == final_url
+
+    def _get_json(self, url: str) -> Task[tuple[str, Json]]:
         final_url, response = yield from self._get(url, _ACCEPT, settings.MAX_ACTIVITY_BYTES)
         if not _is_activitypub(response):
             raise Dropped("wrong_media_type")
-        document = properties.parse(response.body)
-        return document, uris.find_url(get_text(document, "id")) == final_url
+        return final_url, properties.parse(response.body)
 
     def get_webfinger(self, handle: str) -> Task[tuple[str | None, list[str]]]:
         """Asks the handle's host. If that has no WebFinger, its `host-meta` may name another."""
@@ -121,7 +144,7 @@ class Fetcher:
         if host in self._silent_hosts or time.monotonic() > self._last_start:
             raise Postponed("a host does not respond in time")
         self._num_requests += 1
-        if self._num_requests > MAX_REQUESTS:
+        if self._num_requests > self._max_requests:
             raise Dropped("too_many_requests")
         return url
 

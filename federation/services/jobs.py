@@ -60,6 +60,12 @@ def fetch_images() -> None:
     _run(Job.IMAGE)
 
 
+@periodic.high_frequency
+@periodic.when(partial(lanes.select_due, Job.FILL))
+def fill_profiles_and_threads() -> None:
+    _run(Job.FILL)
+
+
 @periodic.when(lambda now: SiteState.objects.exclude(id=SiteState.ID).order_by("id"))
 def measure_federation() -> None:
     """Sets the gauges. Its query never has a row, so it runs once in `periodic.IDLE_SECONDS`."""
@@ -88,7 +94,13 @@ def _get_runner(job: Job) -> "Runner[Any] | Sender":
     from common.outgoing.client import Client
     from federation.services.delivery.sender import Sender
     from federation.services.inbox import receiving, verifying
-    from federation.services.remote import downloading, import_lookups, looking_up, refreshing
+    from federation.services.remote import (
+        downloading,
+        filling,
+        import_lookups,
+        looking_up,
+        refreshing,
+    )
     from federation.services.runner import Runner, Work
 
     if job == Job.SEND:
@@ -100,5 +112,6 @@ def _get_runner(job: Job) -> "Runner[Any] | Sender":
         refreshing.WORK,
         downloading.WORK,
         import_lookups.WORK,
+        filling.WORK,
     ]
     return Runner(next(work for work in works if work.job == job), Client())

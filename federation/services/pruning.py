@@ -16,6 +16,7 @@ from federation.models import (
     Delivery,
     FailedAttempt,
     FailingInbox,
+    Fill,
     Follower,
     Holder,
     ImportLookup,
@@ -32,6 +33,7 @@ from federation.models import (
     Withdrawal,
 )
 from federation.services.delivery import losses
+from federation.services.remote.fill_queue import PERSON_INTERVAL
 
 UNDO_MEMORY = timedelta(days=7)
 _BAR_LIFETIME = timedelta(days=365)
@@ -75,6 +77,7 @@ def prune_federation() -> int:
         + prune(ReceivedActivity.objects.filter(undone_at__lt=now - UNDO_MEMORY), by="undone_at")
         + prune(Lookup.objects.filter(id__lt=first_id_at(now - _LOOKUP_LIFETIME)), by="id")
         + prune(ImportLookup.objects.filter(id__lt=first_id_at(now - _IMPORT_LIFETIME)), by="id")
+        + prune(Fill.objects.filter(id__lt=first_id_at(now - PERSON_INTERVAL)), by="id")
         + prune(unused_actors, by="id")
         + _erase_deleted_users()
     )

@@ -24,7 +24,7 @@ Outcome = Literal["stored", "failed", "banned", "animated"]
 class WantedImage(NamedTuple):
     key: int  # identifies this request for the file
     url: str
-    may_be_animated: bool
+    may_be_animated: bool  # or a video, because it is the only file that the post shows
 
 
 class UploadResult(NamedTuple):

@@ -16,6 +16,7 @@ MAX_TEXT_LENGTH = 2 * MAX_REMOTE_MESSAGE_LENGTH  # before the tweets service cut
 MAX_WARNING_LENGTH = 100
 MAX_URL_LENGTH = 500  # of a post
 MAX_FILES = 16
+MAX_PINS = 5
 _SECONDS_PER_POST = 0.05  # added to the deadline of a batch
 
 
@@ -28,7 +29,7 @@ class RemoteMention(NamedTuple):
 class RemoteFile(NamedTuple):
     url: str
     alt: str = ""
-    is_image: bool = False
+    is_image: bool = False  # also the one video of a post without images, which is copied too
 
 
 class RemotePost(NamedTuple):
@@ -90,6 +91,21 @@ def find_post(uri: str) -> KnownPost | None:
     request = pb.FindRemoteTweetsReq(uris=[uri])
     response = call(tweets.stub().FindRemoteTweets, request, tweets.SERVICE)
     return next(map(KNOWN_POST.from_proto, response.posts), None)
+
+
+def find_ids(uris: Collection[str]) -> dict[str, int]:
+    """Maps the stored posts among up to 1,000, also deleted ones, to their ids here."""
+    if not uris:
+        return {}
+    request = pb.FindRemoteTweetsReq(uris=uris)
+    response = call(tweets.stub().FindRemoteTweets, request, tweets.SERVICE)
+    return {post.uri: int(post.id) for post in response.posts}
+
+
+def set_pins(tweet_ids: Sequence[int], *, user_id: int) -> bool:
+    """Replaces the person's pins, the first on top. Returns whether they have changed."""
+    request = pb.SetRemotePinsReq(user_id=str(user_id), tweet_ids=map(str, tweet_ids))
+    return call(tweets.stub().SetRemotePins, request, tweets.SERVICE).has_changed
 
 
 def get_uris(tweet_ids: Collection[int]) -> dict[int, str]:

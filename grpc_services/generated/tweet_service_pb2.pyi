@@ -1943,6 +1943,50 @@ class DeleteRemoteTweetRes(_message.Message):
 Global___DeleteRemoteTweetRes: _TypeAlias = DeleteRemoteTweetRes  # noqa: Y015
 
 @_typing.final
+class SetRemotePinsReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    TWEET_IDS_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    @_builtins.property
+    def tweet_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
+        """the first is on top"""
+
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        tweet_ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["tweet_ids", b"tweet_ids", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___SetRemotePinsReq: _TypeAlias = SetRemotePinsReq  # noqa: Y015
+
+@_typing.final
+class SetRemotePinsRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    HAS_CHANGED_FIELD_NUMBER: _builtins.int
+    has_changed: _builtins.bool
+    def __init__(
+        self,
+        *,
+        has_changed: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["has_changed", b"has_changed"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___SetRemotePinsRes: _TypeAlias = SetRemotePinsRes  # noqa: Y015
+
+@_typing.final
 class FindRemoteTweetsReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 

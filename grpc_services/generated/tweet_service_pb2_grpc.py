@@ -181,6 +181,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetRes.FromString,
                 _registered_method=True)
+        self.SetRemotePins = channel.unary_unary(
+                '/tweet_service.Tweet/SetRemotePins',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsRes.FromString,
+                _registered_method=True)
         self.FindRemoteTweets = channel.unary_unary(
                 '/tweet_service.Tweet/FindRemoteTweets',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.SerializeToString,
@@ -424,6 +429,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def SetRemotePins(self, request, context):
+        """Replaces a remote person's pins with up to five of their public or unlisted posts.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def FindRemoteTweets(self, request, context):
         """Finds such posts, also deleted ones, by their ids on other servers or by their ids here.
         """
@@ -606,6 +618,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.DeleteRemoteTweet,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetRes.SerializeToString,
+            ),
+            'SetRemotePins': grpc.unary_unary_rpc_method_handler(
+                    servicer.SetRemotePins,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsRes.SerializeToString,
             ),
             'FindRemoteTweets': grpc.unary_unary_rpc_method_handler(
                     servicer.FindRemoteTweets,
@@ -1417,6 +1434,33 @@ class Tweet:
             '/tweet_service.Tweet/DeleteRemoteTweet',
             grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.DeleteRemoteTweetRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def SetRemotePins(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/SetRemotePins',
+            grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsRes.FromString,
             options,
             channel_credentials,
             insecure,

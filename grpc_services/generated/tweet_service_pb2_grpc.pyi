@@ -109,6 +109,8 @@ class TweetStub:
     """Does the same for up to 1,000 posts, each in a transaction of its own."""
     DeleteRemoteTweet: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.DeleteRemoteTweetReq, _tweet_service_pb2.DeleteRemoteTweetRes]
     """Deletes such a post, if this person is its author."""
+    SetRemotePins: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemotePinsReq, _tweet_service_pb2.SetRemotePinsRes]
+    """Replaces a remote person's pins with up to five of their public or unlisted posts."""
     FindRemoteTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]
     """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
     ListWantedImages: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListWantedImagesReq, _tweet_service_pb2.ListWantedImagesRes]
@@ -200,6 +202,8 @@ class TweetAsyncStub(TweetStub):
     """Does the same for up to 1,000 posts, each in a transaction of its own."""
     DeleteRemoteTweet: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.DeleteRemoteTweetReq, _tweet_service_pb2.DeleteRemoteTweetRes]  # type: ignore[assignment]
     """Deletes such a post, if this person is its author."""
+    SetRemotePins: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemotePinsReq, _tweet_service_pb2.SetRemotePinsRes]  # type: ignore[assignment]
+    """Replaces a remote person's pins with up to five of their public or unlisted posts."""
     FindRemoteTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]  # type: ignore[assignment]
     """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
     ListWantedImages: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListWantedImagesReq, _tweet_service_pb2.ListWantedImagesRes]  # type: ignore[assignment]
@@ -462,6 +466,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.DeleteRemoteTweetRes, _abc.Awaitable[_tweet_service_pb2.DeleteRemoteTweetRes]]:
         """Deletes such a post, if this person is its author."""
+
+    @_abc_1.abstractmethod
+    def SetRemotePins(
+        self,
+        request: _tweet_service_pb2.SetRemotePinsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.SetRemotePinsRes, _abc.Awaitable[_tweet_service_pb2.SetRemotePinsRes]]:
+        """Replaces a remote person's pins with up to five of their public or unlisted posts."""
 
     @_abc_1.abstractmethod
     def FindRemoteTweets(

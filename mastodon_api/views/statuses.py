@@ -2,8 +2,11 @@
 
 from typing import TypedDict
 
+from django.conf import settings
+
 from common.http.pagination import MAX_LIMIT
 from common.text import html
+from federation import operations as federation
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, EmptyList
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
@@ -66,6 +69,8 @@ def get_source(call: Call, id: str) -> StatusSource:
 @endpoint("GET /api/v1/statuses/<status:id>/context", scope="read:statuses")
 def get_context(call: Call, id: str) -> Context:
     thread = tweets.get_context(id)
+    if settings.FEDERATES and call.viewer_id and thread.get("is_remote"):
+        federation.request_fill(id, is_post=True)
     statuses, num_ancestors = (
         serialize_tweets(call, thread["ancestors"] + thread["descendants"]),
         len(thread["ancestors"]),

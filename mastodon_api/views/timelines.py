@@ -1,9 +1,11 @@
 """Lists of statuses."""
 
+import orjson
 from django.conf import settings
 
 from common.errors import NotFound
 from common.http.query_flags import QUERY_TRUE
+from federation import operations as federation
 from feed import operations as feed
 from grpc_services.domain.constants import MENTIONED
 from mastodon_api.endpoints import Call, endpoint
@@ -67,7 +69,7 @@ def account_timeline(call: Call, id: str) -> list[Status]:
         "reposts": params.flag("exclude_reblogs"),
         "messages": params.flag("exclude_direct"),
     }
-    return read_statuses(
+    statuses = read_statuses(
         call,
         tweets.list_of_user,
         name=name,
@@ -75,6 +77,17 @@ def account_timeline(call: Call, id: str) -> list[Status]:
         without=",".join(filter(exclusions.get, exclusions)) or None,
         all_of=params.text("tagged"),
     )
+    if settings.FEDERATES and call.viewer_id and _may_be_remote_profile(call, statuses):
+        federation.request_fill(name, is_post=False)
+    return statuses
+
+
+def _may_be_remote_profile(call: Call, statuses: list[Status]) -> bool:
+    """Tells by the first page, which saves a call. An empty page may be anybody's."""
+    if any(map(call.params.text, ("max_id", "min_id", "since_id"))):
+        return False
+    first_statuses = orjson.loads(orjson.dumps(statuses[:1]))  # they are already JSON
+    return all("@" in status["account"]["acct"] for status in first_statuses)
 
 
 @endpoint("GET /api/v1/statuses/<status:id>/quotes", scope="read:statuses")

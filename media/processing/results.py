@@ -46,6 +46,7 @@ class Processed:
     height: int
     blurhash: str
     duration: float | None = None  # seconds
+    has_sound: bool = False
 
 
 @dataclass(frozen=True)

@@ -228,7 +228,7 @@ def _rotation_filters(frame: av.VideoFrame) -> list[str]:
 
 def describe(kind: str, path: Path, folder: Path) -> Processed:
     """Saves an encoded video's poster in `folder`, and returns the video's metadata."""
-    with open_video(path) as (container, video, _):
+    with open_video(path) as (container, video, audio):
         size = images.fit_size((video.width, video.height), limits.PREVIEW_SIDE)
         poster = _poster(container.decode(video), size)
         return Processed(
@@ -239,6 +239,7 @@ def describe(kind: str, path: Path, folder: Path) -> Processed:
             height=video.height,
             blurhash=images.blurhash_of(poster),
             duration=round((container.duration or 0) / av.time_base, 2),
+            has_sound=audio is not None,
         )
 
 

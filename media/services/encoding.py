@@ -6,6 +6,7 @@ the video, and the next worker begins it again when the lease expires.
 
 import logging
 import threading
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -26,8 +27,11 @@ log = logging.getLogger(__name__)
 LEASE_DURATION = timedelta(seconds=30)
 # A video fails after this many attempts, in case it keeps crashing its worker.
 MAX_ATTEMPTS = 5
-# The time limit for the animation of a remote post, for which a member's video may have to wait.
-_REMOTE_SECONDS = 30
+# A member's video may have to wait for the file of a remote post, so that has these limits.
+_REMOTE_SECONDS = {"gif": 30, "video": 120}
+_MAX_REMOTE_VIDEO_ATTEMPTS = 2
+# Mastodon sends a GIF as a silent video, so one of up to this length plays in a loop.
+_MAX_GIF_SECONDS = 60
 
 _LOST_MESSAGE = "the file could not be processed; upload it again"
 
@@ -82,10 +86,11 @@ def take_next() -> Media | None:
 
 def encode(media: Media) -> None:
     """Encodes a leased video, marks it as ready or failed, and deletes the original upload."""
+    is_remote_video = media.is_remote and media.kind == "video"
     try:
         values = (
             _failure_values(media, _LOST_MESSAGE)
-            if media.attempts > MAX_ATTEMPTS
+            if media.attempts > (_MAX_REMOTE_VIDEO_ATTEMPTS if is_remote_video else MAX_ATTEMPTS)
             else _convert(media)
         )
     except processing.Interrupted:
@@ -98,7 +103,7 @@ def encode(media: Media) -> None:
 
 
 def _convert(media: Media) -> dict[str, Any]:
-    seconds = _REMOTE_SECONDS if media.is_remote else None
+    seconds = _REMOTE_SECONDS[media.kind] if media.is_remote else None
     with files.work_folder() as folder:
         try:
             source = files.fetch(media.upload_key, folder)
@@ -108,9 +113,12 @@ def _convert(media: Media) -> dict[str, Any]:
             log.error("%s is missing: all processes must share one storage", media.upload_key)
             return _failure_values(media, _LOST_MESSAGE)
         try:
-            return store(media, processing.encode_video(source, folder, seconds))
+            result = processing.encode_video(source, folder, seconds)
         except processing.Refused as error:
             return _failure_values(media, f"the file {error}")
+        if media.is_remote and not result.has_sound and (result.duration or 0) <= _MAX_GIF_SECONDS:
+            result = replace(result, kind="gif")
+        return store(media, result)
 
 
 def _failure_values(media: Media, error: str) -> dict[str, Any]:

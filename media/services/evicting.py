@@ -1,4 +1,4 @@
-"""Removes the images that remote posts have brought. The posts then show links instead."""
+"""Removes the images and videos of remote posts. The posts then show links instead."""
 
 from collections.abc import Collection
 
@@ -25,17 +25,29 @@ def _select_stored() -> QuerySet[Media]:
 
 
 def measure_bytes() -> int:
-    return int(_select_stored().aggregate(size=Sum(_SIZE, default=0))["size"])
+    return _measure(_select_stored())
+
+
+def _measure(rows: QuerySet[Media]) -> int:
+    return int(rows.aggregate(size=Sum(_SIZE, default=0))["size"])
 
 
 @periodic.when(lambda now: Media.objects.filter(id=0).order_by("id"))
 def evict_oldest() -> None:
     """Enforces `FEDERATION_MEDIA_GB`. Its query never has a row, so it runs once a minute."""
+    max_bytes = settings.FEDERATION_MEDIA_GB * GIGABYTE
+    if measure_bytes() > max_bytes / 2:
+        # Videos may fill only half, so that a few of them do not displace all images.
+        _evict_beyond(_select_stored().filter(kind="video"), max_bytes / 2)
+        _evict_beyond(_select_stored(), max_bytes)
+
+
+def _evict_beyond(rows: QuerySet[Media], max_bytes: float) -> None:
     for _ in range(_MAX_BATCHES):
         # The batch is read first, so that two processes never each evict the same excess.
-        oldest = _select_stored().annotate(size=_SIZE).order_by("id")
+        oldest = rows.annotate(size=_SIZE).order_by("id")
         batch = list(oldest.values_list("id", "purpose", "size")[:BATCH_SIZE])
-        excess = measure_bytes() - settings.FEDERATION_MEDIA_GB * GIGABYTE
+        excess = _measure(rows) - max_bytes
         purposes = {}
         for id, purpose, size in batch:
             if excess > 0:

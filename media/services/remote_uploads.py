@@ -1,4 +1,4 @@
-"""Accepts the images that federation has fetched: see `grpc_services.clients.remote_images`."""
+"""Accepts the files that federation has fetched: see `grpc_services.clients.remote_images`."""
 
 import hashlib
 import threading
@@ -15,6 +15,7 @@ from media import processing
 from media.models import Media, State
 from media.services import bans, uploading
 
+MAX_WAITING_VIDEOS = 50  # beyond them, a remote post keeps the link to its video
 # One decoder always stays free for the uploads of members.
 _slots = threading.Semaphore(media_limits.DECODERS - 1)
 
@@ -31,7 +32,9 @@ def upload_image(image: bytes, *, user_id: int, key: str, may_be_animated: bool)
         return UploadResult("unknown")
     if bans.is_banned(hashlib.sha256(image).hexdigest(), user_id=user_id):
         return UploadResult("banned")
-    kinds = ("image", "gif") if may_be_animated else ("image",)
+    kinds = ["image"]
+    if may_be_animated:
+        kinds += ["gif", "video"] if _count_waiting_videos() < MAX_WAITING_VIDEOS else ["gif"]
     try:
         with _admitted(image) as upload_key:
             media = uploading.upload(upload_key, user_id=user_id, key=key, remote_kinds=kinds)
@@ -46,6 +49,10 @@ def upload_image(image: bytes, *, user_id: int, key: str, may_be_animated: bool)
             raise
         return UploadResult("busy")
     return _result_of(media)
+
+
+def _count_waiting_videos() -> int:
+    return Media.objects.filter(state=State.PROCESSING, is_remote=True, kind="video").count()
 
 
 @contextmanager

@@ -70,6 +70,7 @@ RATES: dict[str, str | None] = {
         "register": "60/min",
         "app": "60/hour",  # registrations of third-party apps, by IP address
         "lookup": "30/min",  # searches for people on other servers, by user
+        "fill": "30/min",  # remote profiles and threads that the site completes, by user
         # Links for forgotten passwords: by IP address, and by e-mail address.
         "forgot": "20/hour",
         "forgot_account": "5/hour",

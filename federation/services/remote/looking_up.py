@@ -7,7 +7,7 @@ from federation.protocol.posts import POST_TYPES, read_post
 from federation.protocol.properties import get_type
 from federation.protocol.remote_actors import read_actor
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, posts, refresh_queue
+from federation.services.remote import actors, fill_queue, posts, refresh_queue
 from federation.services.runner import Work
 from grpc_services.clients import enforcement, remote_tweets
 from hydration.shapes import Json
@@ -19,6 +19,7 @@ def look_up(row: Lookup, fetcher: Fetcher) -> Task[None]:
         user_id, tweet_id = (yield from look_up_handle(row.query, fetcher)).id, None
     else:
         user_id, tweet_id = yield from look_up_url(row.query, fetcher)
+    fill_queue.queue_if_due(tweet_id or user_id, author_id=user_id, is_post=bool(tweet_id))
     Lookup.objects.filter(id=row.id).update(
         lane_id=Lookup.NO_LANE, result_id=user_id, tweet_id=tweet_id
     )

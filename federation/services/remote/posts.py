@@ -7,11 +7,10 @@ from typing import NamedTuple
 from django.conf import settings
 
 from federation import permissions
-from federation.errors import REFUSALS, Dropped, Missing, Postponed
+from federation.errors import REFUSALS, Dropped, Postponed
 from federation.models import Actor, Severity, Withdrawal
 from federation.protocol import uris
 from federation.protocol.posts import Post, read_post
-from federation.protocol.properties import get_type
 from federation.selectors import entries, policies
 from federation.services import saving
 from federation.services.fetching import Fetcher, Task
@@ -94,9 +93,8 @@ def delete_if_gone(uri: str, fetcher: Fetcher) -> Task[bool]:
     """Asks the origin. That proves nothing for a restricted post, which it never serves to us."""
     if not (tweet := find_unrestricted(uri)):
         return False
-    with suppress(Missing):
-        if not get_type((yield from fetcher.get_document(uri)), ["Tombstone"]):
-            return False
+    if (yield from fetcher.find_document(uri)) is not None:
+        return False
     remote_tweets.delete_tweet(uri, user_id=tweet.user_id)
     return True
 

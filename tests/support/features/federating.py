@@ -26,6 +26,7 @@ from federation.models import (
     DomainRule,
     Download,
     FailingInbox,
+    Fill,
     Host,
     ImportLookup,
     Incoming,
@@ -39,7 +40,7 @@ from federation.models import (
 from federation.services import lanes, rules
 from federation.services.delivery.sender import Sender
 from federation.services.inbox import receiving, verifying
-from federation.services.remote import downloading, import_lookups, looking_up, refreshing
+from federation.services.remote import downloading, filling, import_lookups, looking_up, refreshing
 from federation.services.runner import Runner
 from messaging.broker import aside_queue, broker, dead_queue
 from messaging.worker import workers
@@ -68,6 +69,7 @@ class Network:
         modules = (verifying, receiving, looking_up, refreshing, downloading, import_lookups)
         self.runners = [Runner(module.WORK, self.client) for module in modules]
         self.downloader = self.runners[modules.index(downloading)]
+        self.filler = Runner(filling.WORK, self.client)  # only `fill` runs it
         self.sender = Sender(self.client)
 
     def add_peer(self) -> Peer:
@@ -85,9 +87,15 @@ class Network:
                 pass
             drain()
 
+    def fill(self) -> None:
+        """Runs the waiting fills, and then all other workers."""
+        while self.filler.step():
+            pass
+        self.run()
+
     def end_pauses(self) -> None:
         """Makes all waiting work due, as if its time had passed."""
-        for model in (Lane, Incoming, Unverified, Refresh, Download, ImportLookup):
+        for model in (Lane, Incoming, Unverified, Refresh, Download, ImportLookup, Fill):
             model.objects.update(due_at=timezone.now())
         Lane.objects.update(leased_until=None)
         Host.objects.update(paused_until=None, firm_until=None)
@@ -122,9 +130,12 @@ class Network:
         return follow
 
     def look_up(self, query: str) -> Lookup | None:
+        """Forgets the fill that the look-up has queued."""
         row = Lookup(user_id=1, query=query)
         lanes.add(row, lanes.lane_of(Job.LOOK_UP, "any"))
         self.run()
+        Fill.objects.all().delete()
+        Lane.objects.filter(job=Job.FILL).delete()
         return Lookup.objects.filter(id=row.id).first()
 
     def publish(self, person: Person, *content: str, **properties: Any) -> dict[str, Any]:

@@ -111,6 +111,9 @@ federation.talk_to_host      mode=open is_allowed=yes is_suspended=yes   forbidd
 federation.talk_to_host      mode=listed is_allowed=yes is_suspended=no  allowed
 federation.talk_to_host      mode=listed is_allowed=no is_suspended=no   forbidden
 federation.talk_to_host      mode=off is_allowed=yes is_suspended=no     forbidden
+federation.fill_thread       is_remote=yes visibility=unlisted        allowed
+federation.fill_thread       is_remote=yes visibility=followers       forbidden
+federation.fill_thread       is_remote=no visibility=public           forbidden
 federation.share_profile     profile=sharing                          allowed
 federation.share_profile     profile=not_sharing                      forbidden
 federation.share_profile     profile=none                             forbidden

@@ -11,6 +11,7 @@ from common.errors import Invalid, NotFound, TooMany, Unavailable
 from common.http import waiting
 from common.ids import require_id
 from federation.models import Actor, Job, Lookup, Refresh
+from federation.operations.fills import request_fill
 from federation.protocol import uris
 from federation.selectors import policies
 from federation.serializers import CheckBody, LookupBody, LookupQuery, LookupResponse
@@ -115,6 +116,7 @@ def check_found_person(user_id: str) -> None:
     """Follows a member's search for a known handle, which may have passed to another account."""
     with suppress(Unavailable):
         check_person(user_id=user_id)
+    request_fill(user_id, is_post=False)
 
 
 def look_up_handles(handles: Iterable[str]) -> None:

@@ -1,0 +1,115 @@
+"""The video of a remote post replaces its link. alice follows dora."""
+
+import pytest
+
+from grpc_services.clients import media
+from media.models import Media
+from media.services import encoding, evicting, remote_uploads
+from tests.support.features.federating import tweet_of
+from tests.support.samples.media import video
+from tests.support.servers.loopback_sites import respond
+from tests.unit.federation.remote.test_remote_images import (  # noqa: F401 fixtures
+    fetched,
+    image,
+    publish,
+    shown,
+)
+
+pytestmark = pytest.mark.usefixtures("follow")
+
+
+@pytest.fixture
+def clip(image):  # noqa: F811
+    def clip(name, **options):
+        body = video((32, 32), **options)
+        return image(name, respond(200, body), type="Document", mediaType="video/mp4")
+
+    return clip
+
+
+@pytest.fixture
+def encode(fediverse):
+    def encode():
+        while waiting := encoding.take_next():
+            encoding.encode(waiting)
+        fediverse.end_pauses()
+        fediverse.run()
+
+    return encode
+
+
+def kinds_of(note):
+    return [copy.kind for copy in media.load(tweet_of(note).media)]
+
+
+def test_the_first_video_is_copied_and_sound_stays_a_link(
+    publish,  # noqa: F811
+    image,  # noqa: F811
+    clip,
+    encode,
+    peer,
+    alices,
+):
+    note = publish(image("s", type="Document", mediaType="audio/mpeg"), clip("v"), clip("w"))
+    assert shown(note) == ([], ["s", "v", "w"])
+
+    encode()
+
+    assert (shown(note), fetched(peer)) == ((["v"], ["s", "w"]), ["v"])
+    [attachment] = alices.get(f"statuses/{tweet_of(note).id}")["media_attachments"]
+    assert attachment["type"] == "video"
+    assert attachment["url"].startswith("https://our.example/")
+
+
+@pytest.mark.parametrize(
+    ("seconds", "sound", "kinds"),
+    [(60, False, ["gif"]), (61, False, ["video"]), (1, True, ["video"]), (142, False, [])],
+)
+def test_a_short_silent_video_is_a_gif_and_a_long_one_a_link(
+    publish,  # noqa: F811
+    clip,
+    encode,
+    seconds,
+    sound,
+    kinds,
+):
+    note = publish(clip("v", frames=seconds, rate=1, sound=sound))
+
+    encode()
+
+    assert kinds_of(note) == kinds
+
+
+def test_a_video_stays_a_link_while_too_many_wait(publish, clip, encode, monkeypatch):  # noqa: F811
+    monkeypatch.setattr(remote_uploads, "MAX_WAITING_VIDEOS", 1)
+    first, second = publish(clip("v")), publish(clip("w"))
+
+    encode()
+
+    assert (shown(first), shown(second)) == ((["v"], []), ([], ["w"]))
+
+
+def test_a_video_that_ends_its_encoder_twice_stays_a_link(publish, clip, encode):  # noqa: F811
+    note = publish(clip("v"))
+    Media.objects.update(attempts=2)
+
+    encode()
+
+    assert shown(note) == ([], ["v"])
+
+
+def test_rejecting_media_keeps_a_video_out(fediverse, publish, clip, peer):  # noqa: F811
+    fediverse.set_rule(peer, "noop", reject_media=True)
+
+    assert (shown(publish(clip("v"))), fetched(peer)) == (([], ["v"]), [])
+
+
+def test_videos_fill_only_half_of_the_space(publish, image, clip, encode, settings):  # noqa: F811
+    notes = publish(image("a")), publish(clip("v")), publish(clip("w"))
+    encode()
+    settings.FEDERATION_MEDIA_GB = 3.5 * evicting.MIN_BYTES / evicting.GIGABYTE
+
+    evicting.evict_oldest()
+    encode()
+
+    assert [*map(kinds_of, notes)] == [["image"], [], ["video"]]
