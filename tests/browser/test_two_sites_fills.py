@@ -19,6 +19,7 @@ def test_earlier_posts_replies_and_a_video_arrive(sites, open_phone, shots) -> N
     here, there = sites
     alice = Member(open_phone, here, shots)
     dora, emil = Member(open_phone, there, shots), Member(open_phone, there, shots)
+    dora.page.goto("/home")
     dora.page.get_by_label("What is happening?").click()
     file = {"name": "boat.mp4", "mimeType": "video/mp4", "buffer": video()}
     dora.page.locator(".composer [type=file]").first.set_input_files(file)
