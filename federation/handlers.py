@@ -8,9 +8,11 @@ from federation.services.delivery import (
     following,
     hosts,
     likes,
+    poll_updates,
     publishing,
     queueing,
     relations,
+    votes,
     waiting,
 )
 from federation.services.delivery.publishing import NewEntry
@@ -43,6 +45,16 @@ def publish_reposts(batch: Sequence[events.TweetReposted]) -> None:
 
 def sync_likes(batch: Sequence[events.TweetLiked | events.TweetUnliked]) -> None:
     likes.sync({(event.tweet_id, event.user_id): event.author_id for event in batch})
+
+
+def publish_votes(batch: Sequence[events.PollVoted]) -> None:
+    votes.send({(event.tweet_id, event.user_id) for event in batch})
+    poll_updates.note_votes({event.tweet_id for event in batch})
+
+
+def end_polls(batch: Sequence[events.PollEnded]) -> None:
+    poll_updates.publish_ends({event.tweet_id: event.at for event in batch})
+    fill_queue.queue_ended_polls({event.tweet_id: event.author_id for event in batch})
 
 
 def publish_edits(batch: Sequence[events.TweetEdited]) -> None:
@@ -121,10 +133,6 @@ def queue_downloads(batch: Sequence[events.ImagesRequested]) -> None:
     download_queue.queue_posts({event.tweet_id: event.user_id for event in batch})
 
 
-def fetch_poll_results(batch: Sequence[events.PollEnded]) -> None:
-    fill_queue.queue_ended_polls({event.tweet_id: event.author_id for event in batch})
-
-
 def queue_next_slices(batch: Sequence[events.DeliverySliced]) -> None:
     for event in batch:
         broadcast = Broadcast(*(getattr(event, name) for name in Broadcast._fields))
@@ -163,11 +171,12 @@ HANDLERS: dict[str, Handler] = {
     "tweet.edited": publish_edits,
     "tweet.amended": publish_amendments,
     "tweet.quote_detached": publish_detached,
+    "poll.voted": publish_votes,
+    "poll.ended": end_polls,
     "tweet.unliked": sync_likes,
     "tweet.liked": sync_likes,
     "tweet.deleted": publish_deletions,
     "tweet.images_requested": queue_downloads,
-    "poll.ended": fetch_poll_results,
     "user.suspended": publish_profiles,
     "user.deleted": forget_users,
     "user.blocked": sync_blocks,
@@ -190,6 +199,7 @@ WORKER = Worker(
         "federation.services.jobs.fetch_images",
         "federation.services.jobs.fill_profiles_and_threads",
         "federation.services.jobs.measure_federation",
+        "federation.services.delivery.poll_updates.send_poll_updates",
         "federation.services.remote.unused_people.prune_people",
     ),
 )

@@ -3,6 +3,7 @@
 from collections.abc import Container, Mapping
 
 from common.permissions import Decision, Rule
+from grpc_services.clients.polls import Poll
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
 from grpc_services.domain.constants import PUBLIC, UNLISTED
@@ -25,6 +26,12 @@ def talk_to_host(*, mode: str, is_allowed: bool, is_suspended: bool) -> Decision
 @Rule
 def share_profile(profile: LocalProfile | None) -> Decision:
     return profile is not None and profile.is_sharing and not profile.is_suspended
+
+
+@Rule
+def share_poll(poll: Poll) -> Decision:
+    """A poll that shows its voters leaves as text, because a remote voter would not be warned."""
+    return not poll.shows_voters
 
 
 @Rule

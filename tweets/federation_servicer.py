@@ -12,12 +12,14 @@ from grpc_services.clients.remote_images import WANTED, Outcome
 from grpc_services.clients.remote_people import require_remote
 from grpc_services.clients.sharing import PAGE_SIZE, CollectionKind
 from grpc_services.clients.tweets import ReactionKind
-from grpc_services.domain.constants import MAX_RECIPIENTS, PUBLIC, VISIBILITIES
+from grpc_services.domain.constants import MAX_POLL_OPTIONS, MAX_RECIPIENTS, PUBLIC, VISIBILITIES
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.requests import check_no_nul, check_size, read_cursor, read_ids, read_option
 from messaging import wakeup
 from tweets import services
+from tweets.rules.polls import check_remote_poll
 from tweets.selectors import listings, profiles, remote
+from tweets.services.polls import add_remote_vote
 from tweets.services.remote import images as remote_images
 from tweets.services.remote.pins import replace_pins
 from tweets.services.remote.posts import delete_post, save_post
@@ -35,6 +37,16 @@ class FederationServicer:
         require_remote(user_id, with_suspended=request.is_undone)
         write(tweet_id=require_id(request.tweet_id, "tweet"), user_id=user_id)
         return pb.SetRemoteReactionRes()
+
+    def AddRemoteVote(
+        self, request: pb.AddRemoteVoteReq, context: grpc.ServicerContext
+    ) -> pb.AddRemoteVoteRes:
+        check_size("names", request.names, MAX_POLL_OPTIONS)
+        user_id = require_id(request.user_id, "user")
+        require_remote(user_id)
+        tweet_id = require_id(request.tweet_id, "tweet")
+        add_remote_vote(tweet_id=tweet_id, user_id=user_id, names=request.names)
+        return pb.AddRemoteVoteRes()
 
     def SaveRemoteTweet(
         self, request: pb.RemotePostStruct, context: grpc.ServicerContext
@@ -136,6 +148,7 @@ def _check_post(post: remote_tweets.RemotePost) -> None:
     check_size("language", post.language, 3)
     check_size("mentions", post.mentions, MAX_RECIPIENTS)
     check_size("files", post.files, remote_tweets.MAX_FILES)
+    check_remote_poll(post.poll)
     check_size("uri", post.uri, remote_tweets.MAX_URL_LENGTH)
     check_size("url", post.url, remote_tweets.MAX_URL_LENGTH)
     urls = [post.uri, post.url, post.parent_url or post.uri, *(file.url for file in post.files)]

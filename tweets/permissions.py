@@ -89,6 +89,12 @@ def vote(*, user_id: int, author_id: int) -> Decision:
 
 
 @Rule
+def vote_from_elsewhere(*, is_remote_poll: bool, shows_voters: bool) -> Decision:
+    """Lets remote people vote in our secret polls. No other server warns that a vote is public."""
+    return not (is_remote_poll or shows_voters) or Forbidden("only members may vote in this poll")
+
+
+@Rule
 def pin_one_more(*, num_pinned: int, limit: int) -> Decision:
     return num_pinned < limit or Invalid(f"at most {limit} tweets can be pinned; unpin one first")
 

@@ -12,6 +12,7 @@ from federation.models.hosts import (
 )
 from federation.models.imports import Failure, ImportLookup
 from federation.models.local import SITE_ID, Addressee, Holder, Key, SharedTweet, SiteState
+from federation.models.polls import PollUpdate
 from federation.models.remote import (
     Actor,
     ActorKey,

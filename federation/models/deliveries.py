@@ -22,10 +22,11 @@ class Kind(models.TextChoices):
     LIKE = "like"
     UNDO_LIKE = "undo_like"
     FLAG = "flag"
+    VOTE = "vote"
 
 
 # Without these activities a host keeps a wrong state, so they wait even if it is dead or suspended.
-DURABLE_KINDS = frozenset(Kind) - {Kind.CREATE, Kind.ANNOUNCE, Kind.LIKE, Kind.FLAG}
+DURABLE_KINDS = frozenset(Kind) - {Kind.CREATE, Kind.ANNOUNCE, Kind.LIKE, Kind.FLAG, Kind.VOTE}
 
 
 class Wait(models.TextChoices):
@@ -44,11 +45,12 @@ class Delivery(models.Model):
     inbox = models.TextField()
     kind = models.CharField(max_length=13, choices=Kind)
     sender_id = models.BigIntegerField(db_index=True)
-    # the id of a tweet, a repost, the sender, a follow, a like, a block, a report or a response
+    # the id of a tweet, a repost, the sender, a follow, a like, a block, a report, a response or
+    # a ballot
     subject_id = models.BigIntegerField()
-    # distinguishes the updates of one subject, or the stages of a short block
+    # distinguishes the updates of one subject, the stages of a short block, or a ballot's choices
     version = models.BigIntegerField(default=0)
-    # the tweet of a like, or of an undone repost
+    # the tweet of a like, a vote or an undone repost
     object_id = models.BigIntegerField(default=0)
     # the remote person whom the activity concerns, and the id of their `Follow`
     actor_uri = models.TextField(default="")

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from federation.errors import Dropped
-from federation.protocol import texts, uris
+from federation.protocol import polls, texts, uris
 from federation.protocol.posts import PUBLIC_NAMES, read_post
 from federation.protocol.properties import (
     get_object,
@@ -26,6 +26,7 @@ SAVE_POST, DELETE_POST = "SavePost", "DeletePost"
 # A community has wrapped a member's `Create` or `Delete` in an `Announce`.
 WRAPPED_CREATE, WRAPPED_DELETE = "WrappedCreate", "WrappedDelete"
 RESTRICTED_ANNOUNCE = "RestrictedAnnounce"  # it does not address everyone
+VOTE = "Vote"  # a `Create` of one or several choices in a local poll
 _MAX_REPORTED_TWEETS = 20
 _MAX_COMMENT_LENGTH = 5000
 
@@ -47,6 +48,7 @@ class Activity(NamedTuple):
     # Only a `Flag` has these.
     tweet_ids: Sequence[int] = ()
     comment: str = ""
+    choices: Sequence[str] = ()  # the names of the options in a vote
 
 
 def read_activity(document: Json) -> Activity:
@@ -62,6 +64,9 @@ def read_activity(document: Json) -> Activity:
             return _read_undo(get_object(document, "object"), actor_uri)
         case "Update" | "Delete" if get_uri(document, "object") == actor_uri:
             return Activity(type, actor_uri)
+        case "Create" if polls.is_vote(get_object(document, "object")):
+            tweet_id, choices = polls.read_ballot(document)
+            return Activity(VOTE, actor_uri, target_id=tweet_id, choices=choices)
         case "Create" | "Update" | "Delete":
             return _read_post_change(document, type, actor_uri)
         case "Accept" | "Reject":

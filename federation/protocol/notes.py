@@ -11,8 +11,9 @@ from django.conf import settings
 from common.fediverse.ids import tweet_uri, user_uri
 from common.text import html
 from common.times import format_time
+from federation import permissions
 from federation.models import Actor
-from federation.protocol import uris
+from federation.protocol import polls, uris
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import Tweet
 from grpc_services.domain.constants import MENTIONED, PUBLIC, UNLISTED
@@ -84,6 +85,8 @@ def serialize_note(entry: SharedEntry) -> Json:
         ],
         "replies": _serialize_replies(f"{uri}/replies"),
     }
+    if tweet.poll and permissions.share_poll.allows(tweet.poll):
+        note |= polls.serialize_question(tweet.poll)
     if tweet.language:
         note["contentMap"] = {tweet.language: content}
     if entry.updated_at:
@@ -132,7 +135,7 @@ def _render_content(entry: SharedEntry) -> str:
         if mention["user_id"] in entry.usernames
     ]
     content = html.render_content(tweet.content, entities, site)
-    if tweet.poll:
+    if tweet.poll and not permissions.share_poll.allows(tweet.poll):
         options = (f"- {option}" for option in tweet.poll.options)
         content += html.render_labelled_link("Poll", _url_of(entry, tweet.id), options)
     if tweet.quote_of:

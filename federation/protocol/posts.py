@@ -16,7 +16,7 @@ from common.text.cutting import cut
 from common.text.invisible import is_invisible
 from common.times import to_ms
 from federation.errors import Dropped
-from federation.protocol import texts, uris
+from federation.protocol import polls, texts, uris
 from federation.protocol.properties import (
     get_flag,
     get_object,
@@ -76,6 +76,7 @@ class Post(NamedTuple):
     mentions: Sequence[tuple[str, str]]  # an actor's id, and the handle that the text has for it
     files: Sequence[tuple[str, str, bool]]  # the fields of `RemoteFile`
     parent_uri: str
+    poll: str = ""  # see `polls.read_poll`
 
     @property
     def is_restricted(self) -> bool:
@@ -91,6 +92,9 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
     """Raises `Dropped` unless the document is a post whose author is on its own host."""
     if not (type := get_type(document, POST_TYPES)):
         raise Dropped("unsupported")
+    if polls.is_vote(document):
+        raise Dropped("stray_vote")
+    poll = polls.read_poll(document)
     if not _is_valid(uri := get_text(document, "id")):
         raise Dropped("malformed")
     author_uri, url = _read_author(document, activity), _read_page(document, uri)
@@ -104,7 +108,7 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
     if type in _LINKED_TYPES:
         text = f"{_read_title(document, abstract)}\n{url}".strip()
     else:
-        text, embeds = _read_text(document, mentions, url)
+        text, embeds = _read_text(document, mentions, url, has_poll=bool(poll))
         files += [embed for embed in embeds if embed.url not in {file.url for file in files}]
         if not all(file.url for file in files) and url not in text:
             text = f"{text}\n{url}".strip()  # only its own page can show such an attachment
@@ -112,7 +116,7 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
     if files and not any(file.is_image for file in files):
         video_url = _find_video(attachments)
         files = [file._replace(is_image=file.url == video_url) for file in files]
-    if not text and not files:
+    if not text and not files and not poll:
         text, has_warning = warning, False
         if not text or is_invisible(text):
             raise Dropped("empty")
@@ -139,6 +143,7 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
         mentions=[*mentions.items()],
         files=files,
         parent_uri=get_uri(document, "inReplyTo"),
+        poll=poll,
     )
 
 
@@ -205,7 +210,7 @@ def _read_title(document: Json, abstract: str) -> str:
 
 
 def _read_text(
-    document: Json, mentions: Mapping[str, str], url: str
+    document: Json, mentions: Mapping[str, str], url: str, *, has_poll: bool
 ) -> tuple[str, list[RemoteFile]]:
     """Returns the text with any poll and quote, and the files that stand in the text."""
     content = get_prose(document, "content")
@@ -221,7 +226,7 @@ def _read_text(
         texts.as_line(get_prose(document, "name"), _MAX_TITLE_LENGTH),
         "" if is_invisible(text) else text,
         "" if "#" in text else _read_hashtags(document),
-        _read_poll(document, url),
+        "" if has_poll else _read_poll(document, url),
         _read_quote(document, text),
     )
     images = [

@@ -8,6 +8,7 @@ import orjson
 from grpc_services.domain import constants
 
 MAX_OPTION_LENGTH = constants.MAX_POLL_OPTION_LENGTH
+MAX_REMOTE_OPTION_LENGTH = 200
 DEFAULT_SECONDS = 24 * 3600
 MAX_SECONDS = constants.MAX_POLL_SECONDS
 
@@ -28,6 +29,9 @@ class Poll:
     shows_voters: bool = False
     ended: bool = False
     round: int = 0  # grows with each reset; votes of earlier rounds do not count
+    # The options of a remote poll as its server spells them, which a vote must repeat. It is empty
+    # if they equal `options`, which are cleaned for display.
+    exact_names: tuple[str, ...] = ()
 
 
 _FIELDS = frozenset(field.name for field in fields(Poll))
@@ -46,6 +50,7 @@ def load(stored: str | bytes | None) -> Poll | None:
     return Poll(
         options=tuple(values.pop("options")),
         votes=tuple(values.pop("votes")),
+        exact_names=tuple(values.pop("exact_names", ())),
         expires_at=datetime.fromisoformat(values.pop("expires_at")),
         **values,
     )

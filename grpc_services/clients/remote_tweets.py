@@ -49,6 +49,7 @@ class RemotePost(NamedTuple):
     sensitive: bool = False
     language: str = ""
     without_preview: bool = False
+    poll: str = ""  # as `polls.dump` writes it
 
 
 class KnownPost(NamedTuple):
@@ -87,6 +88,12 @@ def delete_tweet(uri: str, *, user_id: int, frees_uri: bool = False) -> None:
     call(tweets.stub().DeleteRemoteTweet, request, tweets.SERVICE)
 
 
+def add_vote(tweet_id: int, *, user_id: int, names: Sequence[str]) -> None:
+    """Adds these options of a local poll to a remote person's ballot."""
+    request = pb.AddRemoteVoteReq(user_id=str(user_id), tweet_id=str(tweet_id), names=names)
+    call(tweets.stub().AddRemoteVote, request, tweets.SERVICE)
+
+
 def find_post(uri: str) -> KnownPost | None:
     request = pb.FindRemoteTweetsReq(uris=[uri])
     response = call(tweets.stub().FindRemoteTweets, request, tweets.SERVICE)
@@ -120,7 +127,7 @@ def get_uris(tweet_ids: Collection[int]) -> dict[int, str]:
 
 
 def find_users_with_content(user_ids: Collection[int]) -> set[int]:
-    """Returns the users who have a tweet, a repost, a like or a chat, or whom a draft needs."""
+    """Returns the users who have a tweet, repost, like, vote or chat, or whom a draft needs."""
     responses = call_batches(
         tweets.stub().FindUsersWithContent,
         lambda ids: pb.FindUsersWithContentReq(user_ids=map(str, ids)),

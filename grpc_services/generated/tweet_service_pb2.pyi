@@ -1623,6 +1623,49 @@ class GetSiteIdRes(_message.Message):
 Global___GetSiteIdRes: _TypeAlias = GetSiteIdRes  # noqa: Y015
 
 @_typing.final
+class AddRemoteVoteReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    TWEET_ID_FIELD_NUMBER: _builtins.int
+    NAMES_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    tweet_id: _builtins.str
+    @_builtins.property
+    def names(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
+        """the texts of the chosen options"""
+
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        tweet_id: _builtins.str = ...,
+        names: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["names", b"names", "tweet_id", b"tweet_id", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___AddRemoteVoteReq: _TypeAlias = AddRemoteVoteReq  # noqa: Y015
+
+@_typing.final
+class AddRemoteVoteRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___AddRemoteVoteRes: _TypeAlias = AddRemoteVoteRes  # noqa: Y015
+
+@_typing.final
 class SetRemoteReactionReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
@@ -1715,6 +1758,7 @@ class RemotePostStruct(_message.Message):
     SENSITIVE_FIELD_NUMBER: _builtins.int
     LANGUAGE_FIELD_NUMBER: _builtins.int
     WITHOUT_PREVIEW_FIELD_NUMBER: _builtins.int
+    POLL_FIELD_NUMBER: _builtins.int
     user_id: _builtins.int
     uri: _builtins.str
     url: _builtins.str
@@ -1729,6 +1773,8 @@ class RemotePostStruct(_message.Message):
     sensitive: _builtins.bool
     language: _builtins.str
     without_preview: _builtins.bool
+    poll: _builtins.str
+    """JSON, or empty: see grpc_services/clients/polls.py"""
     @_builtins.property
     def mentions(self) -> _containers.RepeatedCompositeFieldContainer[Global___RemoteMentionStruct]: ...
     @_builtins.property
@@ -1752,10 +1798,11 @@ class RemotePostStruct(_message.Message):
         sensitive: _builtins.bool = ...,
         language: _builtins.str = ...,
         without_preview: _builtins.bool = ...,
+        poll: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["content_warning", b"content_warning", "files", b"files", "is_wanted", b"is_wanted", "language", b"language", "mentions", b"mentions", "parent_id", b"parent_id", "parent_url", b"parent_url", "published_ms", b"published_ms", "sensitive", b"sensitive", "text", b"text", "uri", b"uri", "url", b"url", "user_id", b"user_id", "version", b"version", "visibility", b"visibility", "without_preview", b"without_preview"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["content_warning", b"content_warning", "files", b"files", "is_wanted", b"is_wanted", "language", b"language", "mentions", b"mentions", "parent_id", b"parent_id", "parent_url", b"parent_url", "poll", b"poll", "published_ms", b"published_ms", "sensitive", b"sensitive", "text", b"text", "uri", b"uri", "url", b"url", "user_id", b"user_id", "version", b"version", "visibility", b"visibility", "without_preview", b"without_preview"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

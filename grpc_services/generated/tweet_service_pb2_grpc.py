@@ -161,6 +161,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierMediaRes.FromString,
                 _registered_method=True)
+        self.AddRemoteVote = channel.unary_unary(
+                '/tweet_service.Tweet/AddRemoteVote',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AddRemoteVoteReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AddRemoteVoteRes.FromString,
+                _registered_method=True)
         self.SetRemoteReaction = channel.unary_unary(
                 '/tweet_service.Tweet/SetRemoteReaction',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemoteReactionReq.SerializeToString,
@@ -401,6 +406,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def AddRemoteVote(self, request, context):
+        """Adds choices to the ballot of a person on another server. It refuses a local user.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def SetRemoteReaction(self, request, context):
         """Likes or reposts for a person on another server, or undoes that. It refuses a local user.
         """
@@ -598,6 +610,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.GetEarlierMedia,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierMediaRes.SerializeToString,
+            ),
+            'AddRemoteVote': grpc.unary_unary_rpc_method_handler(
+                    servicer.AddRemoteVote,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.AddRemoteVoteReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.AddRemoteVoteRes.SerializeToString,
             ),
             'SetRemoteReaction': grpc.unary_unary_rpc_method_handler(
                     servicer.SetRemoteReaction,
@@ -1326,6 +1343,33 @@ class Tweet:
             '/tweet_service.Tweet/GetEarlierMedia',
             grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierVersionsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.GetEarlierMediaRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def AddRemoteVote(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/AddRemoteVote',
+            grpc__services_dot_generated_dot_tweet__service__pb2.AddRemoteVoteReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.AddRemoteVoteRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -101,6 +101,8 @@ class TweetStub:
     """Returns the tweets that have these attachments in any version; 1,000 ids at most."""
     GetEarlierMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierMediaRes]
     """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
+    AddRemoteVote: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AddRemoteVoteReq, _tweet_service_pb2.AddRemoteVoteRes]
+    """Adds choices to the ballot of a person on another server. It refuses a local user."""
     SetRemoteReaction: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemoteReactionReq, _tweet_service_pb2.SetRemoteReactionRes]
     """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
     SaveRemoteTweet: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemotePostStruct, _tweet_service_pb2.KnownPostStruct]
@@ -194,6 +196,8 @@ class TweetAsyncStub(TweetStub):
     """Returns the tweets that have these attachments in any version; 1,000 ids at most."""
     GetEarlierMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierMediaRes]  # type: ignore[assignment]
     """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
+    AddRemoteVote: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AddRemoteVoteReq, _tweet_service_pb2.AddRemoteVoteRes]  # type: ignore[assignment]
+    """Adds choices to the ballot of a person on another server. It refuses a local user."""
     SetRemoteReaction: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemoteReactionReq, _tweet_service_pb2.SetRemoteReactionRes]  # type: ignore[assignment]
     """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
     SaveRemoteTweet: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemotePostStruct, _tweet_service_pb2.KnownPostStruct]  # type: ignore[assignment]
@@ -434,6 +438,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetEarlierMediaRes, _abc.Awaitable[_tweet_service_pb2.GetEarlierMediaRes]]:
         """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
+
+    @_abc_1.abstractmethod
+    def AddRemoteVote(
+        self,
+        request: _tweet_service_pb2.AddRemoteVoteReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.AddRemoteVoteRes, _abc.Awaitable[_tweet_service_pb2.AddRemoteVoteRes]]:
+        """Adds choices to the ballot of a person on another server. It refuses a local user."""
 
     @_abc_1.abstractmethod
     def SetRemoteReaction(

@@ -126,7 +126,8 @@ class TweetUnliked(Event):
 class PollVoted(Event):
     """A vote was cast, changed or withdrawn, or was removed with the voter's account.
 
-    The event omits the chosen options, which only the tweets service knows.
+    The event omits the chosen options, which only the tweets service knows. When another server
+    reports new numbers for its poll, `user_id` is the poll's author.
     """
 
     routing_key = "poll.voted"

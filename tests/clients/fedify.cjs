@@ -115,6 +115,13 @@ const commands = {
     return activity.id.href;
   },
 
+  async write_question(context, { id = `${context.origin}/questions/${randomUUID()}`, voters, ...properties }) {
+    const document = { "@context": "https://www.w3.org/ns/activitystreams", type: "Question", id, ...properties };
+    const question = await vocab.Question.fromJsonLd(document);
+    objects.set(id, question.clone({ attribution: context.getActorUri("dora"), voters }));
+    return id;
+  },
+
   // After any 404, Fedify tries its other format of signatures, and keeps that for the host.
   async sign_by(_, { format }) {
     await kv.set(["_fedify", "httpMessageSignaturesSpec", siteUrl], format);

@@ -7,8 +7,10 @@ from typing import Required, TypedDict
 
 from django.utils import timezone
 
-from common.errors import Conflict, Invalid
+from common.errors import Conflict, Invalid, Malformed
+from grpc_services.clients import polls
 from grpc_services.clients.polls import DEFAULT_SECONDS, Poll
+from grpc_services.domain.constants import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
 
 
 class PollRequest(TypedDict, total=False):
@@ -75,6 +77,16 @@ def check_vote(poll: Poll, choices: Collection[int]) -> None:
         raise Invalid.of_field("choices", f"must be from 0 to {len(poll.options) - 1}")
     if len(choices) > 1 and not poll.multiple:
         raise Invalid.of_field("choices", "this poll takes one choice")
+
+
+def check_remote_poll(dumped_poll: str) -> None:
+    """Refuses a poll from federation that could not be shown, or could not store a vote."""
+    try:
+        poll = polls.load(dumped_poll)
+    except (AttributeError, KeyError, TypeError, ValueError):
+        raise Malformed("poll is unreadable") from None
+    if poll and not MIN_POLL_OPTIONS <= len(poll.options) == len(poll.votes) <= MAX_POLL_OPTIONS:
+        raise Malformed(f"poll needs {MIN_POLL_OPTIONS} to {MAX_POLL_OPTIONS} options with votes")
 
 
 def count_vote(poll: Poll, choices: Collection[int], delta: int) -> Poll:

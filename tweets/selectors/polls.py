@@ -76,7 +76,10 @@ def recount(polls_by_tweet: Mapping[int, Poll]) -> dict[int, Poll]:
     """Returns the polls by tweet, with their numbers recounted from the rows of votes.
 
     The counts of a finished poll are never lowered, because they include deleted accounts' votes.
+    A remote poll keeps its numbers, because only its own server has all votes.
     """
+    local_tweets = Tweet.objects.filter(id__in=list(polls_by_tweet), url="")
+    local_ids = set(local_tweets.values_list("id", flat=True))
     voters: Counter[int] = Counter()
     votes: Counter[tuple[int, int]] = Counter()  # by tweet and option
     rows = Vote.objects.filter(tweet_id__in=list(polls_by_tweet)).values_list(
@@ -96,5 +99,7 @@ def recount(polls_by_tweet: Mapping[int, Poll]) -> dict[int, Poll]:
             num_voters=voters[id],
             votes=tuple(votes[id, option] for option in range(len(poll.options))),
         )
+        if id in local_ids
+        else poll
         for id, poll in polls_by_tweet.items()
     }

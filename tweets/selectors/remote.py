@@ -13,6 +13,7 @@ _WITH_CONTENT_SQL = """
 WITH person (id) AS ({rows}) SELECT id FROM person WHERE COALESCE(
     (SELECT 1 FROM tweets_tweet WHERE user_id = person.id LIMIT 1),
     (SELECT 1 FROM tweets_like WHERE user_id = person.id LIMIT 1),
+    (SELECT 1 FROM tweets_vote WHERE user_id = person.id LIMIT 1),
     (SELECT 1 FROM tweets_draftreference WHERE target_id = person.id LIMIT 1),
     (SELECT 1 FROM tweets_chatmember WHERE user_id = person.id LIMIT 1)
 ) IS NOT NULL

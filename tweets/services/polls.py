@@ -4,13 +4,13 @@ Every write holds the tweet's lock, so the counts are exact and a vote cannot be
 poll has ended.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from django.utils import timezone
 
 from common.database.transactions import atomic, execute_with_values
-from common.errors import Conflict, no_such
+from common.errors import Conflict, Invalid, no_such
 from common.observability.metrics import POLL_END_LAG
 from grpc_services.clients import polls
 from grpc_services.clients.polls import Poll
@@ -22,6 +22,7 @@ from messaging.outbox import publish
 from tweets import permissions, selectors
 from tweets.models import OpenPoll, Tweet, Vote
 from tweets.models.polls import WITHDRAWN_ROUND
+from tweets.rules import consent
 from tweets.rules.polls import check_open, check_vote, count_vote, is_over
 from tweets.selectors.polls import recount
 
@@ -53,6 +54,7 @@ def vote(
         raise no_such("poll")
     if not tweet.poll.shows_voters:
         permissions.vote.check(user_id=user_id, author_id=tweet.user_id)
+    consent.check_reaction(user_id, tweet)
     options = tuple(sorted(set(choices)))
     digits = "".join(map(str, options))
 
@@ -77,6 +79,36 @@ def vote(
             poll = count_vote(poll, options, +1)
             _save_votes({tweet.id: poll}, user_id)
     return replace(tweet, poll=poll, choices=options)
+
+
+def add_remote_vote(*, tweet_id: int, user_id: int, names: Sequence[str]) -> None:
+    """Adds the named options to a remote person's ballot, because their choices arrive singly.
+
+    If the poll takes one choice, the first stays. Repeating a choice succeeds.
+    """
+    tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
+    if tweet.poll is None:
+        raise no_such("poll")
+    permissions.vote_from_elsewhere.check(
+        is_remote_poll=bool(tweet.url), shows_voters=tweet.poll.shows_voters
+    )
+
+    with atomic("tweets"):
+        poll = _lock_poll(tweet.id)
+        if not set(names) <= set(poll.options):
+            raise Invalid.of_field("names", "must be options of the poll")
+        row = Vote.objects.filter(tweet_id=tweet.id, user_id=user_id).first()
+        old_choices = set(map(int, row.choices)) if row and row.round == poll.round else set()
+        choices = old_choices.union(map(poll.options.index, names if poll.multiple else names[:1]))
+        if choices == old_choices:
+            return
+        check_vote(poll, choices)
+        row = row or Vote(tweet_id=tweet.id, user_id=user_id)
+        row.choices, row.round = "".join(map(str, sorted(choices))), poll.round
+        row.save()
+        if old_choices:
+            poll = count_vote(poll, old_choices, -1)
+        _save_votes({tweet.id: count_vote(poll, choices, +1)}, user_id)
 
 
 def withdraw_vote(*, tweet_id: int, user_id: int) -> TweetRecord:
@@ -104,10 +136,12 @@ def withdraw_vote(*, tweet_id: int, user_id: int) -> TweetRecord:
 def remove_votes(user_id: int, tweet_ids: Collection[int]) -> None:
     """Deletes the votes of a deleted account, and subtracts them from open polls.
 
-    A poll that is over keeps its result, since a change would also reveal the vote.
+    A poll that is over keeps its result, since a change would also reveal the vote. A remote poll
+    keeps the numbers of its server.
     """
     with atomic("tweets"):
-        polls_by_tweet = _polls_of(Tweet.objects.lock(tweet_ids))
+        tweets = Tweet.objects.lock(tweet_ids)
+        polls_by_tweet = _polls_of({id: tweet for id, tweet in tweets.items() if not tweet.url})
         changed_polls = {
             id: count_vote(polls_by_tweet[id], choices, -1)
             for (id, _), choices in selectors.find_choices(polls_by_tweet, [user_id]).items()

@@ -25,6 +25,7 @@ from tweets.models import (
     SensitiveMark,
     ThreadMute,
     Tweet,
+    Vote,
 )
 from tweets.models.tweets import LOCAL_REPLY
 from tweets.services.deletion import BATCH_SIZE, remove_tweets
@@ -79,6 +80,7 @@ def _list_untouched(ids: Collection[int], now: datetime) -> list[Tweet]:
         .alias(thread_id=Coalesce("root_id", "id"))
         .filter(
             ~_has(Bookmark, "tweet_id"),
+            ~_has(Vote, "tweet_id"),
             ~_has(SensitiveMark, "tweet_id"),
             ~_has(DraftReference, "target_id"),
             ~_has(Gap, "parent_id"),

@@ -11,6 +11,7 @@ from federation.protocol import activities, local_actors
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.services import keys
+from federation.services.delivery import votes
 from grpc_services.clients import moderation, remote_tweets, sharing
 from grpc_services.clients.sharing import LocalProfile
 from hydration.shapes import Json
@@ -18,7 +19,7 @@ from hydration.shapes import Json
 log = logging.getLogger(__name__)
 
 _ENTRY_KINDS = (Kind.CREATE, Kind.UPDATE, Kind.ANNOUNCE)
-_CONSENT_KINDS = (Kind.LIKE, Kind.FOLLOW)  # these are skipped once their sender stops sharing
+_CONSENT_KINDS = (Kind.LIKE, Kind.FOLLOW, Kind.VOTE)  # skipped once their sender stops sharing
 
 
 def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
@@ -65,6 +66,8 @@ def _serialize(
         return activities.serialize_entry(entry) if entry else None
     if row.kind in _CONSENT_KINDS and not (profile and profile.is_sharing):
         return None
+    if row.kind == Kind.VOTE:
+        return votes.serialize(row)
     if row.kind == Kind.FLAG:
         return _serialize_flag(row)
     if row.kind != Kind.UPDATE_ACTOR:

@@ -134,8 +134,11 @@ def queue_for_actor(actor: Actor, *kinds: Kind, **columns: int | str) -> None:
 
 
 def _choose_inbox(actor: Actor, kind: Kind) -> str:
-    """Some shared inboxes refuse a `Follow`, because Mastodon never sends one there."""
-    return (kind in (Kind.FOLLOW, Kind.UNDO_FOLLOW) and actor.own_inbox) or actor.inbox
+    """Some shared inboxes refuse a `Follow`, because Mastodon never sends one there.
+
+    A vote is for the poll's author alone.
+    """
+    return (kind in (Kind.FOLLOW, Kind.UNDO_FOLLOW, Kind.VOTE) and actor.own_inbox) or actor.inbox
 
 
 def queue(deliveries: Sequence[Delivery], *, even_if_dead: bool = False) -> list[Delivery]:

@@ -11,6 +11,7 @@ from federation.models import Actor, Incoming, Job
 from federation.protocol.incoming import (
     DELETE_POST,
     SAVE_POST,
+    VOTE,
     WRAPPED_CREATE,
     WRAPPED_DELETE,
     Activity,
@@ -20,7 +21,7 @@ from federation.selectors.rows import find_all, find_first
 from federation.services import batching, reports
 from federation.services.delivery import following
 from federation.services.fetching import Fetcher, Task
-from federation.services.inbox import groups, receiving_posts, undoable
+from federation.services.inbox import groups, receiving_posts, undoable, votes
 from federation.services.remote import actors, profile_urls, refresh_queue
 from federation.services.runner import Work
 
@@ -53,6 +54,7 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
     if not signer.may_talk:
         raise Dropped("barred_host")
 
+    activity = votes.recognize(row, activity)
     if activity.type in (SAVE_POST, DELETE_POST):
         if not (yield from receiving_posts.apply(row, activity, fetcher)):
             return
@@ -106,6 +108,8 @@ def _apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
 
 
 def _apply_to_target(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
+    if activity.type == VOTE:
+        return votes.apply(row.signer, activity, fetcher)
     if activity.type == WRAPPED_CREATE:
         return groups.add_post(row, activity, fetcher)
     if activity.type == WRAPPED_DELETE:

@@ -210,6 +210,7 @@ def _save(
         content_warning=post.content_warning,
         sensitive=post.sensitive,
         language=post.language,
+        poll=post.poll,
         without_preview=not _may_preview(post, author),
     )
     return saving.save(resolved_post)

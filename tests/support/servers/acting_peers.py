@@ -12,6 +12,7 @@ from typing import Any, TypeAlias
 from urllib.parse import urlsplit
 
 from tests.support.features.federating import Network
+from tests.support.servers.acting_polls import Polls
 from tests.support.servers.loopback_sites import Exchange, respond
 from tests.support.servers.peers import Person, edit_of, serve_json
 from tests.support.servers.profiles import Profile
@@ -37,6 +38,7 @@ class Server:
         self.posts: dict[str, Json] = {}  # of its own people
         self.copies: dict[str, Json] = {}  # of the site's posts
         self.deleted_uris: set[str] = set()
+        self.polls = Polls(self)
         self.outbox: deque[tuple[Person, Json]] = deque()
         # The inboxes with these URLs respond with this status. After a 504, the activity counts.
         self.failures: dict[str, int] = {}
@@ -190,9 +192,11 @@ class Server:
                 self.blocks.pop((actor, object["object"]), None)
             case "Undo", "Like":
                 self.likes.pop((actor, object["object"]), None)
+            case "Create", "Note" if "name" in object:
+                self.polls.count(object)
             case "Create", _ if object["id"] not in self.deleted_uris:
                 self.copies.setdefault(object["id"], object)
-            case "Update", "Note" if object["id"] in self.copies:
+            case "Update", "Note" | "Question" if object["id"] in self.copies:
                 self.copies[object["id"]] = object
             case "Delete", "Tombstone":
                 self.deleted_uris.add(object["id"])

@@ -26,6 +26,11 @@ class Profile:
     # Its people post in a `Group`, which is followed, and which wraps their activities.
     has_communities: bool = False
     forwards_replies: bool = False
+    has_polls: bool = False
+    # One `Create` has all the choices of a ballot.
+    lists_choices: bool = False
+    # Its polls have `votersCount`, and keep `endTime` when they are closed.
+    counts_voters: bool = True
     can_follow: bool = True
     can_block: bool = True
     post_type: str = "Note"
@@ -42,6 +47,7 @@ MASTODON = Profile(
     "Mastodon",
     reports_ended_follows=True,
     forwards_replies=True,
+    has_polls=True,
     warning={"sensitive": True, "summary": "<spoilers>"},
 )
 GOTOSOCIAL = Profile(
@@ -50,8 +56,12 @@ GOTOSOCIAL = Profile(
     refuses_the_blocked=True,
     ignores_late_reject=True,
     has_whole_seconds=True,
+    has_polls=True,
+    lists_choices=True,
 )
-MISSKEY = Profile("Misskey", warning={"sensitive": True, "summary": "\u200b"})
+MISSKEY = Profile(
+    "Misskey", has_polls=True, counts_voters=False, warning={"sensitive": True, "summary": "\u200b"}
+)
 LEMMY = Profile(
     "Lemmy",
     has_communities=True,

@@ -366,6 +366,7 @@ media_service.Media/FindBannedMedia    UNAUTHENTICATED  none   none   none      
 tweet_service.Tweet/ListWantedImages UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/AttachRemoteImage UNAUTHENTICATED none   none   none       none
 tweet_service.Tweet/SetRemoteReaction  UNAUTHENTICATED  denied denied NOT_FOUND  denied
+tweet_service.Tweet/AddRemoteVote      UNAUTHENTICATED  denied denied NOT_FOUND  denied
 tweet_service.Tweet/SaveRemoteTweet    UNAUTHENTICATED  denied denied NOT_FOUND  denied
 tweet_service.Tweet/SaveRemoteTweets   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/SetRemotePins      UNAUTHENTICATED  denied denied NOT_FOUND  denied

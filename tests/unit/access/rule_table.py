@@ -117,6 +117,8 @@ federation.fill_thread       is_remote=no visibility=public           forbidden
 federation.share_profile     profile=sharing                          allowed
 federation.share_profile     profile=not_sharing                      forbidden
 federation.share_profile     profile=none                             forbidden
+federation.share_poll        poll=secret_poll                         allowed
+federation.share_poll        poll=named_poll                          forbidden
 federation.share_entry       entry=new_tweet profiles=its_author      allowed
 federation.share_entry       entry=old_tweet profiles=its_author      forbidden
 grpc_services.act_for_remote is_remote=yes                            allowed
@@ -194,6 +196,9 @@ tweets.use_draft             user_id=1 author_id=1                    allowed
 tweets.use_draft             user_id=2 author_id=1                    not_found
 tweets.pin_tweet             user_id=1 author_id=1                    allowed
 tweets.pin_tweet             user_id=2 author_id=1                    forbidden
+tweets.vote_from_elsewhere   is_remote_poll=no shows_voters=no        allowed
+tweets.vote_from_elsewhere   is_remote_poll=no shows_voters=yes       forbidden
+tweets.vote_from_elsewhere   is_remote_poll=yes shows_voters=no       forbidden
 tweets.vote                  user_id=2 author_id=1                    allowed
 tweets.vote                  user_id=1 author_id=1                    forbidden
 tweets.pin_one_more          num_pinned=4 limit=5                     allowed

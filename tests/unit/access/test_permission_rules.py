@@ -14,6 +14,7 @@ from common.ids import EPOCH
 from common.permissions import Rule
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.contacts import Contact
+from grpc_services.clients.polls import Poll
 from grpc_services.clients.sharing import PROFILE
 from grpc_services.clients.tweets import TWEET
 from grpc_services.generated.tweet_service_pb2 import TweetStruct
@@ -36,6 +37,8 @@ _FACTS: dict[str, Any] = {
     "its_author": {1: _SHARING},
     "new_tweet": TWEET.from_proto(TweetStruct(id="6", entry_id="6", user_id="1")),
     "old_tweet": TWEET.from_proto(TweetStruct(id="4", entry_id="4", user_id="1")),
+    "secret_poll": Poll(options=(), votes=(), expires_at=EPOCH),
+    "named_poll": Poll(options=(), votes=(), expires_at=EPOCH, shows_voters=True),
     "active": Account(is_active=True),
     "suspended": Account(is_active=False),
     "left": Account(is_active=True, has_left=True),

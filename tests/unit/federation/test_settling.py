@@ -20,6 +20,7 @@ from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Delivery, Incoming, Wait
 from tests.support.features.beliefs import read_ours, read_theirs
 from tests.support.features.federating import share
+from tests.support.features.voting import Voting
 from tests.support.servers.profiles import GOTOSOCIAL, MASTODON, MISSKEY, PIXELFED, WORDPRESS
 from tweets.models import Tweet
 
@@ -40,6 +41,7 @@ class World:
         self.ids = {person: self.network.look_up(person.uri).result_id for person in self.people}
         self.tweets, self.deleted_uris, self.log = [], {}, []
         self.their_uris = set()
+        self.voting = Voting(server, clients, seed)
 
     def step(self):
         # Most steps concern the same two, so that their actions meet.
@@ -50,6 +52,7 @@ class World:
             weights=[4, 4, 3, 2, 5],
         )[0]
         self.log.append(f"{member.username}, {person.handle[:3]}: {act(member, person)}")
+        self.log += self.voting.step(member, person)
 
     def act_here(self, member, person):
         follow = {"follower_id": member.id, "following_id": self.ids[person]}
@@ -169,3 +172,4 @@ def test_both_sides_agree_once_everything_has_settled(
         assert theirs.likes <= ours.likes, log
         assert ours.posts.keys() & world.their_uris <= server.posts.keys(), log
         assert not Delivery.objects.exists(), log
+        world.voting.check(log)

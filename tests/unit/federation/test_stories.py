@@ -7,6 +7,8 @@ from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Delivery, Incoming, Unverified
 from tests.support.features.beliefs import read_ours, read_theirs
 from tests.support.features.federating import account_of, tweet_of
+from tests.support.features.polls import OPTIONS, totals
+from tests.support.features.questions import counts_of
 from tests.support.servers.peers import Person
 from tests.support.servers.profiles import PROFILES
 
@@ -73,6 +75,26 @@ class Story:
         self.server.edit(self.her_post, "Much snow")
         assert {"Where is it?", "Much snow"} <= set(self.agree().posts.values())
 
+    def vote(self):
+        hers = self.server.polls.ask(self.xia, OPTIONS)
+        body = {"content": "Which?", "poll": {"options": OPTIONS, "multiple": True}}
+        our_id = self.client.post("/tweet", body).json()["tweet"]["id"]
+        our_uri = tweet_uri(our_id)
+        self.agree()
+        path = f"/tweet/{tweet_of(hers).id}"
+        self.client.post(f"{path}/vote", {"choices": [0, 2]})
+        self.server.polls.vote(self.xia, our_uri, "Tea", "Coffee")
+        self.agree()
+        self.server.polls.close(hers)
+        self.agree()
+        poll = self.client.get(path).json()["tweet"]["poll"]
+        assert (totals(poll), poll["ended"]) == ([*counts_of(hers).values()], True)
+        assert counts_of(hers) == {"Tea": 1, "Coffee": 0, "Water": 1}
+        assert counts_of(self.server.copies[our_uri]) == {"Tea": 1, "Coffee": 1, "Water": 0}
+        self.server.delete(hers)
+        self.client.delete(f"/tweet/{our_id}")
+        self.agree()
+
     def block_and_unblock(self):
         pair = {"user_id": self.alice.id, "target_id": account_of(self.followed).id}
         accounts.block(**pair)
@@ -112,6 +134,8 @@ def test_both_sides_agree_throughout_a_whole_story(serve, profile, alice, as_ali
         story.get_a_strangers_reply()
     story.like()
     story.edit()
+    if profile.has_polls:
+        story.vote()
     story.block_and_unblock()
     story.follow()
     story.unfollow()

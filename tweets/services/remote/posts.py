@@ -46,7 +46,7 @@ from tweets.services.importing import saving
 from tweets.services.importing.links import link_parent
 from tweets.services.link_previews import decline_previews
 from tweets.services.remote import files as remote_files
-from tweets.services.remote import images
+from tweets.services.remote import images, polls
 from tweets.services.remote.files import File
 from tweets.services.unsaved import build_unsaved_tweet, with_id
 from tweets.text.entities import dump_mentions, entities_of
@@ -198,6 +198,7 @@ def _build_tweet(
         content_warning=post.content_warning,
         sensitive=post.sensitive,
         language=post.language,
+        poll=polls.read_poll(post),
     )
 
 
@@ -233,6 +234,8 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
     """
     permissions.edit_tweet.check(user_id=post.user_id, author_id=known_post.user_id)
     id = known_post.id
+    if post.version == known_post.version:
+        polls.update_numbers(id, post)
     if post.version <= known_post.version or not (original := selectors.find_tweet(id)):
         return id
     permissions.edit_remote_post.check(
@@ -290,6 +293,7 @@ def _write_changes(row: Tweet, tweet: TweetRecord, media_column: str) -> None:
         "mentions": dump_mentions(tweet.entities.mentions),
         "recipients": None if tweet.addressed_ids is None else recipients.dump(tweet.addressed_ids),
     }
+    values |= polls.apply_version(row, tweet.poll)
     if row.sensitive and SensitiveMark.objects.filter(tweet_id=row.id, is_lifted=False).exists():
         values["sensitive"] = True
     if any(getattr(row, name) != value for name, value in values.items()):

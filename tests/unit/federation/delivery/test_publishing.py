@@ -86,10 +86,10 @@ def test_only_users_who_share_are_linked(fediverse, peer, bob, carol, post):
     assert [tag["href"] for tag in note["tag"]] == [user_uri(carol.id)]
 
 
-def test_a_poll_and_a_quote_become_text_and_links(fediverse, peer, bob, sign_in, post):
+def test_a_poll_with_names_and_a_quote_become_text_and_links(fediverse, peer, bob, sign_in, post):
     quoted_id = post("not shared", sign_in(bob))
     post("Look", quote_of=quoted_id)
-    poll_id = post("Which?", poll={"options": ["<tea>", "coffee"]})
+    poll_id = post("Which?", poll={"options": ["<tea>", "coffee"], "shows_voters": True})
     fediverse.run()
 
     quote, poll = (create["object"]["content"] for create in peer.take())
