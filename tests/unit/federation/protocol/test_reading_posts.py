@@ -103,7 +103,7 @@ def test_odd_values_are_read_or_dropped_for_a_reason():
         except Dropped as error:
             results.add(error.reason)
 
-    assert results == {"read", "empty"}
+    assert results == {"read", "empty", "stray_vote"}
 
 
 def test_the_admin_explains_every_reason(settings):
