@@ -11,6 +11,7 @@ from federation.services.delivery import (
     poll_updates,
     publishing,
     queueing,
+    quotes,
     relations,
     votes,
     waiting,
@@ -28,7 +29,7 @@ def publish_tweets(batch: Sequence[events.TweetCreated]) -> None:
         {
             event.id: NewEntry(
                 event.user_id,
-                [*filter(None, (*event.mentioned_ids, event.parent_user_id))],
+                [*filter(None, (*event.mentioned_ids, event.parent_user_id, event.quote_user_id))],
                 event.parent_id or 0,
             )
             for event in batch
@@ -65,6 +66,12 @@ def publish_edits(batch: Sequence[events.TweetEdited]) -> None:
 
 def publish_detached(batch: Sequence[events.QuoteDetached]) -> None:
     publishing.publish_edits({event.id: event.at for event in batch}, is_amendment=True)
+    quotes.revoke_stamps(batch)
+
+
+def publish_policies(batch: Sequence[events.PolicyChanged]) -> None:
+    """Leaves `updated` as it is, or other servers would show an edit."""
+    publishing.publish_edits({event.tweet_id: event.at for event in batch})
 
 
 def publish_amendments(batch: Sequence[events.TweetsAmended]) -> None:
@@ -75,6 +82,7 @@ def publish_amendments(batch: Sequence[events.TweetsAmended]) -> None:
 def publish_deletions(batch: Sequence[events.TweetDeleted]) -> None:
     publishing.publish_deletions({event.id: event.id for event in batch})
     pruning.forget_reposts([event.id for event in batch if event.is_remote])
+    quotes.forget_stamps([event.id for event in batch if event.quote_of])
 
 
 def publish_undone_reposts(batch: Sequence[events.TweetUnreposted]) -> None:
@@ -173,6 +181,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.quote_detached": publish_detached,
     "poll.voted": publish_votes,
     "poll.ended": end_polls,
+    "tweet.policy_changed": publish_policies,
     "tweet.unliked": sync_likes,
     "tweet.liked": sync_likes,
     "tweet.deleted": publish_deletions,

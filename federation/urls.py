@@ -20,6 +20,7 @@ _patterns = [
     re_path(f"{_USER}/(?P<side>followers|following)$", collections.follows),
     re_path(f"{_TWEET}$", documents.note),
     re_path(f"{_TWEET}/activity$", documents.activity),
+    re_path(f"{_TWEET}/quotes/(?P<quote_id>{ID_PATTERN})$", documents.stamp),
     re_path(f"{_TWEET}/replies$", collections.replies),
 ]
 urlpatterns = [

@@ -41,6 +41,7 @@ from messaging.events import (
     PollEnded,
     PollVoted,
     PreviewChanged,
+    QuoteAttached,
     QuoteDetached,
     TweetCreated,
     TweetDeleted,
@@ -113,7 +114,7 @@ def change_images(events: Sequence[ImagesChanged]) -> Iterator[Record]:
 
 
 @_appends_records
-def detach_quotes(events: Sequence[QuoteDetached]) -> Iterator[Record]:
+def change_quotes(events: Sequence[QuoteAttached | QuoteDetached]) -> Iterator[Record]:
     counting.note_changed({event.quote_of for event in events})
     yield from _list_edits({event.id: set() for event in events}, defaultdict(set))
 
@@ -356,7 +357,8 @@ HANDLERS: dict[str, Handler] = {
     "poll.voted": note_count_changes,
     "poll.ended": note_count_changes,
     "tweet.preview_changed": note_count_changes,
-    "tweet.quote_detached": detach_quotes,
+    "tweet.quote_attached": change_quotes,
+    "tweet.quote_detached": change_quotes,
     "tweet.unreposted": delete_reposts,
     "follow.requested": announce_follow_requests,
     "follow.accepted": announce_follow_requests,

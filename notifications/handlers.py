@@ -31,6 +31,7 @@ from messaging.events import (
     PollEnded,
     PollSliced,
     PreviewChanged,
+    QuoteAttached,
     QuoteDetached,
     ReportsClosed,
     TweetCreated,
@@ -104,6 +105,12 @@ def refresh_previewed(events: Sequence[PreviewChanged]) -> None:
     """Rechecks the tweets' notifications, because a link preview may have a muted word."""
     services.refresh(selectors.find_addressed({event.tweet_id for event in events}))
     services.recheck_bells({event.tweet_id for event in events})
+
+
+def notify_of_attached(events: Sequence[QuoteAttached]) -> None:
+    """Notifies the quoted author. That replaces the notification of a mention in the same post."""
+    keys = [Key(event.quote_user_id, "quote", event.id, event.user_id) for event in events]
+    services.refresh([*keys, *selectors.find_addressed({event.id for event in events})])
 
 
 def forget_detached(events: Sequence[QuoteDetached]) -> None:
@@ -299,6 +306,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.edited": notify_of_edits,
     "tweet.deleted": forget_tweets,
     "tweet.preview_changed": refresh_previewed,
+    "tweet.quote_attached": notify_of_attached,
     "tweet.quote_detached": forget_detached,
     "poll.ended": notify_of_polls,
     "tweet.liked": refresh_likes,

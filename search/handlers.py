@@ -19,6 +19,7 @@ from messaging.events import (
     AuthorCheckDeferred,
     AuthorSliced,
     PreviewChanged,
+    QuoteAttached,
     QuoteDetached,
     TweetCreated,
     TweetDeleted,
@@ -74,7 +75,7 @@ def write_edited(events: Sequence[TweetEdited]) -> None:
     _write_current({event.id for event in events})
 
 
-def write_detached(events: Sequence[QuoteDetached]) -> None:
+def write_quotes(events: Sequence[QuoteAttached | QuoteDetached]) -> None:
     _write_current([event.id for event in events])
 
 
@@ -186,7 +187,8 @@ HANDLERS: dict[str, Handler] = {
     "tweet.edited": write_edited,
     "tweet.imported": add_imported,
     "tweet.amended": write_amended,
-    "tweet.quote_detached": write_detached,
+    "tweet.quote_attached": write_quotes,
+    "tweet.quote_detached": write_quotes,
     "tweet.deleted": write_tombstones,
     "user.suspended": update_visibility,
     "user.restored": update_visibility,

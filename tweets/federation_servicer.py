@@ -12,7 +12,13 @@ from grpc_services.clients.remote_images import WANTED, Outcome
 from grpc_services.clients.remote_people import require_remote
 from grpc_services.clients.sharing import PAGE_SIZE, CollectionKind
 from grpc_services.clients.tweets import ReactionKind
-from grpc_services.domain.constants import MAX_POLL_OPTIONS, MAX_RECIPIENTS, PUBLIC, VISIBILITIES
+from grpc_services.domain.constants import (
+    MAX_POLL_OPTIONS,
+    MAX_RECIPIENTS,
+    POLICY_CHOICES,
+    PUBLIC,
+    VISIBILITIES,
+)
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.requests import check_no_nul, check_size, read_cursor, read_ids, read_option
 from messaging import wakeup
@@ -21,6 +27,7 @@ from tweets.rules.polls import check_remote_poll
 from tweets.selectors import listings, profiles, remote
 from tweets.services.polls import add_remote_vote
 from tweets.services.remote import images as remote_images
+from tweets.services.remote import quotes as remote_quotes
 from tweets.services.remote.pins import replace_pins
 from tweets.services.remote.posts import delete_post, save_post
 
@@ -89,6 +96,14 @@ class FederationServicer:
         tweet_ids = read_ids("tweet_ids", request.tweet_ids)
         return pb.SetRemotePinsRes(has_changed=replace_pins(tweet_ids, user_id=user_id))
 
+    def DetachRemoteQuote(
+        self, request: pb.DetachRemoteQuoteReq, context: grpc.ServicerContext
+    ) -> pb.DetachRemoteQuoteRes:
+        user_id = require_id(request.user_id, "user")
+        require_remote(user_id, with_suspended=True)
+        remote_quotes.detach(parse_id(request.quote_id) or 0, user_id=user_id)
+        return pb.DetachRemoteQuoteRes()
+
     def FindRemoteTweets(
         self, request: pb.FindRemoteTweetsReq, context: grpc.ServicerContext
     ) -> pb.FindRemoteTweetsRes:
@@ -143,6 +158,8 @@ class FederationServicer:
 
 def _check_post(post: remote_tweets.RemotePost) -> None:
     read_option("visibility", post.visibility, VISIBILITIES)
+    read_option("consent", post.consent, get_args(remote_tweets.Consent))
+    read_option("quote_policy", post.quote_policy, ("", *POLICY_CHOICES["quote_policy"]))
     check_size("text", post.text, remote_tweets.MAX_TEXT_LENGTH)
     check_size("content_warning", post.content_warning, remote_tweets.MAX_WARNING_LENGTH)
     check_size("language", post.language, 3)
@@ -155,5 +172,6 @@ def _check_post(post: remote_tweets.RemotePost) -> None:
     if not all(url.startswith("https://") for url in urls):
         raise Malformed("URLs must begin with https://")
     check_no_nul("texts", (post.text, post.content_warning, post.language, *urls))
-    if max(post.user_id, post.parent_id, *(mention.user_id for mention in post.mentions)) > MAX_ID:
+    mentioned_ids = (mention.user_id for mention in post.mentions)
+    if max(post.user_id, post.parent_id, post.quoted_id, *mentioned_ids) > MAX_ID:
         raise Malformed(f"ids must be at most {MAX_ID}")

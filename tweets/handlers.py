@@ -20,6 +20,7 @@ from messaging.events import (
     PollEnded,
     PollVoted,
     PreviewChanged,
+    QuoteAttached,
     QuoteDetached,
     RemainsSliced,
     RemovalSliced,
@@ -113,7 +114,7 @@ def delay_auto_deletion(events: Sequence[UserRestored]) -> None:
     restart_grace_periods(user_id__in=[event.id for event in events])
 
 
-def drop_detached(events: Sequence[QuoteDetached]) -> None:
+def drop_quotes(events: Sequence[QuoteAttached | QuoteDetached]) -> None:
     drop(Change(entries={id for event in events for id in (event.id, event.quote_of)}))
 
 
@@ -210,7 +211,8 @@ HANDLERS: dict[str, Handler] = {
     "link.previewed": store_previews,
     "tweet.preview_changed": drop_changed,
     "tweet.policy_changed": drop_changed,
-    "tweet.quote_detached": drop_detached,
+    "tweet.quote_attached": drop_quotes,
+    "tweet.quote_detached": drop_quotes,
     "tweet.reposted": check_reposted,
     "tweet.unreposted": drop_reposted,
     "user.deleted": remove_users,

@@ -166,6 +166,12 @@ def join_remote_reply(*, visibility: Visibility, mentions_parent_author: bool) -
 
 
 @Rule
+def embed_in_remote_post(*, visibility: Visibility) -> Decision:
+    """Keeps a restricted tweet out of a remote quote, even out of its own author's."""
+    return visibility in (PUBLIC, UNLISTED)
+
+
+@Rule
 def edit_remote_post(*, visibility: Visibility, new_visibility: Visibility) -> Decision:
     """Refuses a version that is meant for fewer readers, because a post keeps its visibility."""
     return (

@@ -60,11 +60,14 @@ def render_line(text: str, site: str) -> str:
     return _with_links(text, links, site)
 
 
-def render_labelled_link(label: str, url: str, lines: Iterable[str] = ()) -> str:
+def render_labelled_link(
+    label: str, url: str, lines: Iterable[str] = (), *, css_class: str = ""
+) -> str:
     """Renders a paragraph that follows a tweet's text, and leads to what only a page can show."""
     link = f'<a href="{escape(url)}">{escape(url)}</a>'
     rest = "".join(f"<br />{escape(line)}" for line in lines)
-    return f"<p>{escape(label)}: {link}{rest}</p>"
+    attributes = f' class="{escape(css_class)}"' if css_class else ""
+    return f"<p{attributes}>{escape(label)}: {link}{rest}</p>"
 
 
 def render_album_link(num_images: int, url: str) -> str:

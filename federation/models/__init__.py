@@ -25,6 +25,7 @@ from federation.models.remote import (
     SentLike,
     Withdrawal,
 )
+from federation.models.stamps import Stamp
 from federation.models.work import (
     Download,
     Incoming,

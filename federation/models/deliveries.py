@@ -23,10 +23,20 @@ class Kind(models.TextChoices):
     UNDO_LIKE = "undo_like"
     FLAG = "flag"
     VOTE = "vote"
+    QUOTE_REQUEST = "quote_request"
+    QUOTE_VERDICT = "quote_verdict"  # the `Accept` or the `Reject` of such a request
+    DELETE_STAMP = "delete_stamp"
 
 
 # Without these activities a host keeps a wrong state, so they wait even if it is dead or suspended.
-DURABLE_KINDS = frozenset(Kind) - {Kind.CREATE, Kind.ANNOUNCE, Kind.LIKE, Kind.FLAG, Kind.VOTE}
+DURABLE_KINDS = frozenset(Kind) - {
+    Kind.CREATE,
+    Kind.ANNOUNCE,
+    Kind.LIKE,
+    Kind.FLAG,
+    Kind.VOTE,
+    Kind.QUOTE_REQUEST,
+}
 
 
 class Wait(models.TextChoices):
@@ -50,9 +60,9 @@ class Delivery(models.Model):
     subject_id = models.BigIntegerField()
     # distinguishes the updates of one subject, the stages of a short block, or a ballot's choices
     version = models.BigIntegerField(default=0)
-    # the tweet of a like, a vote or an undone repost
+    # the tweet of a like, a vote or an undone repost, or the quoted tweet
     object_id = models.BigIntegerField(default=0)
-    # the remote person whom the activity concerns, and the id of their `Follow`
+    # the remote person whom the activity concerns, and the id of their `Follow` or `QuoteRequest`
     actor_uri = models.TextField(default="")
     follow_uri = models.TextField(default="")
     # how often the inbox has responded with 401, and with 500

@@ -8,7 +8,7 @@ from common.fediverse.ids import tweet_uri, user_uri
 from common.ids import created_at
 from common.times import format_time
 from federation.models import SITE_ID, Delivery, Kind
-from federation.protocol import notes, uris
+from federation.protocol import notes, quotes, uris
 from federation.protocol.notes import SharedEntry
 from hydration.shapes import Json
 
@@ -24,6 +24,7 @@ _CONTEXT = [
         "votersCount": "toot:votersCount",
         "featured": {"@id": "toot:featured", "@type": "@id"},
         "focalPoint": {"@id": "toot:focalPoint", "@container": "@list"},
+        **quotes.TERMS,
     },
 ]
 

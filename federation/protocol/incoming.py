@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from federation.errors import Dropped
-from federation.protocol import polls, texts, uris
+from federation.protocol import polls, quotes, texts, uris
 from federation.protocol.posts import PUBLIC_NAMES, read_post
 from federation.protocol.properties import (
     get_object,
@@ -20,13 +20,25 @@ from hydration.shapes import Json
 # The object of these activities is a user. That of the other undoable ones is a tweet.
 _RELATION_TYPES = ("Follow", "Block")
 _UNDOABLE_TYPES = (*_RELATION_TYPES, "Like", "Announce")
-_TYPES = (*_UNDOABLE_TYPES, "Undo", "Create", "Update", "Delete", "Accept", "Reject", "Flag")
+_TYPES = (
+    *_UNDOABLE_TYPES,
+    "Undo",
+    "Create",
+    "Update",
+    "Delete",
+    "Accept",
+    "Reject",
+    "Flag",
+    quotes.REQUEST,
+)
 # The following types are ours. `Update` and `Delete` concern the actor itself.
 SAVE_POST, DELETE_POST = "SavePost", "DeletePost"
 # A community has wrapped a member's `Create` or `Delete` in an `Announce`.
 WRAPPED_CREATE, WRAPPED_DELETE = "WrappedCreate", "WrappedDelete"
 RESTRICTED_ANNOUNCE = "RestrictedAnnounce"  # it does not address everyone
 VOTE = "Vote"  # a `Create` of one or several choices in a local poll
+# These respond to a `QuoteRequest`. `target_id` is the quote, and `post_uri` the stamp.
+ACCEPT_QUOTE, REJECT_QUOTE = "AcceptQuote", "RejectQuote"
 _MAX_REPORTED_TWEETS = 20
 _MAX_COMMENT_LENGTH = 5000
 
@@ -69,12 +81,16 @@ def read_activity(document: Json) -> Activity:
             return Activity(VOTE, actor_uri, target_id=tweet_id, choices=choices)
         case "Create" | "Update" | "Delete":
             return _read_post_change(document, type, actor_uri)
+        case "Accept" if quote_id := quotes.find_requested_id(get_object(document, "object")):
+            return _add_stamp(document, Activity(ACCEPT_QUOTE, actor_uri, target_id=quote_id))
         case "Accept" | "Reject":
             return _read_response(get_object(document, "object"), type, actor_uri)
         case "Flag":
             return _read_flag(document, Activity(type, actor_uri, uri))
     if not uri:
         raise Dropped("malformed")
+    if type == quotes.REQUEST:
+        return _read_quote_request(document, Activity(type, actor_uri, uri))
     if type == "Announce":
         return _read_announce(document, Activity(type, actor_uri, uri))
     return _add_target(document, Activity(type, actor_uri, uri))
@@ -130,8 +146,23 @@ def _read_post_change(document: Json, type: str, actor_uri: str) -> Activity:
     return Activity(SAVE_POST, actor_uri, post_uri=post_uri, post=post)
 
 
+def _read_quote_request(document: Json, request: Activity) -> Activity:
+    request = _add_target(document, request)
+    change = document | {"object": document.get("instrument")}
+    create = _read_post_change(change, "Create", request.actor_uri)
+    return request._replace(post_uri=create.post_uri, post=create.post)
+
+
+def _add_stamp(document: Json, accept: Activity) -> Activity:
+    if not (stamp_uri := _read_id(get_object(document, "result"), accept.actor_uri)):
+        raise Dropped("malformed")
+    return accept._replace(post_uri=stamp_uri)
+
+
 def _read_response(follow: Json, type: str, actor_uri: str) -> Activity:
     """Finds the `Follow` by its id, or else by its sender, since some servers make up a new id."""
+    if quote_id := quotes.find_requested_id(follow):
+        return Activity(REJECT_QUOTE, actor_uri, target_id=quote_id)
     user_id, follow_id = uris.find_follow(get_text(follow, "id"))
     if user_id and follow_id:
         return Activity(type, actor_uri, target_id=user_id, follow_id=follow_id)

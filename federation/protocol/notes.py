@@ -13,7 +13,7 @@ from common.text import html
 from common.times import format_time
 from federation import permissions
 from federation.models import Actor
-from federation.protocol import polls, uris
+from federation.protocol import polls, quotes, uris
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import Tweet
 from grpc_services.domain.constants import MENTIONED, PUBLIC, UNLISTED
@@ -37,6 +37,8 @@ class SharedEntry(NamedTuple):
     remote_uris: Mapping[int, str]
     # the community that passes on the replies in its thread; it is among `actors`, too
     group_id: int | None = None
+    # the quoted post, unless it goes out as a link; a remote author is among `actors`, too
+    quote: quotes.SharedQuote | None = None
 
     @property
     def sender_id(self) -> int:
@@ -87,6 +89,8 @@ def serialize_note(entry: SharedEntry) -> Json:
     }
     if tweet.poll and permissions.share_poll.allows(tweet.poll):
         note |= polls.serialize_question(tweet.poll)
+    if not entry.is_restricted:
+        note |= quotes.serialize_properties(tweet, entry.quote)
     if tweet.language:
         note["contentMap"] = {tweet.language: content}
     if entry.updated_at:
@@ -139,7 +143,10 @@ def _render_content(entry: SharedEntry) -> str:
         options = (f"- {option}" for option in tweet.poll.options)
         content += html.render_labelled_link("Poll", _url_of(entry, tweet.id), options)
     if tweet.quote_of:
-        content += html.render_labelled_link("RE", _url_of(entry, tweet.quote_of))
+        css_class = "quote-inline" if entry.quote else ""  # a server that embeds it hides this
+        content += html.render_labelled_link(
+            "RE", _url_of(entry, tweet.quote_of), css_class=css_class
+        )
     return content + html.render_album_link(len(tweet.media), _url_of(entry, tweet.id))
 
 

@@ -16,7 +16,7 @@ from common.text.cutting import cut
 from common.text.invisible import is_invisible
 from common.times import to_ms
 from federation.errors import Dropped
-from federation.protocol import polls, texts, uris
+from federation.protocol import polls, quotes, texts, uris
 from federation.protocol.properties import (
     get_flag,
     get_object,
@@ -50,7 +50,6 @@ from hydration.shapes import Json
 _LINKED_TYPES = ("Article", "Page", "Video", "Audio", "Image", "Event")
 POST_TYPES = ("Note", "Question", *_LINKED_TYPES)
 PUBLIC_NAMES = (uris.EVERYONE, "as:Public", "Public")
-_QUOTE_PROPERTIES = ("quote", "quoteUrl", "quoteUri", "_misskey_quote")
 _MAX_HTML_LENGTH = 40_000
 _MAX_PUBLIC_TEXT_LENGTH = 2 * MAX_CONTENT_LENGTH  # only a direct message needs `MAX_TEXT_LENGTH`
 _MAX_TITLE_LENGTH = 300
@@ -77,6 +76,11 @@ class Post(NamedTuple):
     files: Sequence[tuple[str, str, bool]]  # the fields of `RemoteFile`
     parent_uri: str
     poll: str = ""  # see `polls.read_poll`
+    quote_uri: str = ""
+    stamp_uri: str = ""
+    quoters: Sequence[str] = ()  # the actors and collections that may quote it; empty for everybody
+    # It has a policy and is an `Update` or a fetched copy, so it may be newer than its version.
+    restates_policy: bool = False
 
     @property
     def is_restricted(self) -> bool:
@@ -144,7 +148,20 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
         files=files,
         parent_uri=get_uri(document, "inReplyTo"),
         poll=poll,
+        **_read_quoting(document, activity, author_uri),
     )
+
+
+def _read_quoting(document: Json, activity: Json | None, author_uri: str) -> Json:
+    """Returns the fields of `Post` about its quote, and about who may quote it."""
+    fields: Json = {}
+    if _is_valid(quote_uri := quotes.read_quoted_uri(document)):
+        fields = {"quote_uri": quote_uri, "stamp_uri": get_uri(document, "quoteAuthorization")}
+    if (quoters := quotes.read_quoters(document)) is not None:
+        fields["restates_policy"] = activity is None or bool(get_type(activity, ["Update"]))
+        if not any(uri in PUBLIC_NAMES for uri in quoters):
+            fields["quoters"] = [*filter(_is_valid, quoters)] or [author_uri]
+    return fields
 
 
 def _choose_version(published_ms: int, updated_ms: int, activity: Json | None) -> int:
@@ -263,7 +280,7 @@ def _read_poll(document: Json, url: str) -> str:
 
 def _read_quote(document: Json, text: str) -> str:
     """Returns a link to the quoted post. Most servers have already put one into the text."""
-    links = [get_uri(document, name) for name in _QUOTE_PROPERTIES] + [
+    links = [get_uri(document, name) for name in quotes.PROPERTIES] + [
         get_uri(tag, "href")
         for tag in list_objects(document, "tag")
         if get_type(tag, ["Link"]) and get_text(tag, "mediaType").startswith(MEDIA_TYPES)

@@ -6,7 +6,7 @@ from common.fediverse.ids import tweet_uri
 from federation import permissions
 from federation.models import Actor, Follower, Key, SharedTweet
 from federation.protocol.notes import SharedEntry
-from federation.selectors import groups, policies
+from federation.selectors import groups, policies, quotes
 from grpc_services.clients import accounts, enforcement, remote_tweets, sharing, tweets
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
@@ -42,6 +42,7 @@ def _build_entries(rows: Collection[Tweet]) -> dict[int, SharedEntry]:
     remote_uris = {row.id: row.uri for row in rows if row.uri} | remote_tweets.get_uris(
         {id for row in rows for id in (row.parent_id, row.quote_of) if id}
     )
+    shared_quotes = quotes.find_shared_quotes(rows)
     shared_entries = {
         row.entry_id: SharedEntry(
             row,
@@ -50,6 +51,7 @@ def _build_entries(rows: Collection[Tweet]) -> dict[int, SharedEntry]:
             updated_at=max(filter(None, (row.edited_at, amended_at.get(row.id))), default=None),
             actors={id: actors[id] for id in _list_concerned(row) if id in actors},
             remote_uris=remote_uris,
+            quote=shared_quotes.get(row.entry_id),
         )
         for row in rows
     }
@@ -72,6 +74,8 @@ def _address_groups(shared_entries: Collection[SharedEntry]) -> dict[int, Shared
 
 
 def _list_concerned(row: Tweet) -> tuple[int, ...]:
+    if row.quote_user_id and quotes.is_open(row):
+        return (*row.recipient_ids, row.quote_user_id)
     return (row.user_id,) if row.reposted_by_id else row.recipient_ids
 
 

@@ -1,4 +1,4 @@
-"""Serves actors and tweets."""
+"""Serves actors, tweets and the stamps of quotes."""
 
 from django.http import HttpRequest, HttpResponse
 
@@ -7,11 +7,12 @@ from common.ids import require_id
 from federation import permissions
 from federation.errors import Refused
 from federation.models import SITE_ID, Key
-from federation.protocol import activities, local_actors, notes
+from federation.protocol import activities, local_actors, notes, quotes
+from federation.selectors import entries
 from federation.services import keys
 from federation.views.collections import serialize_replies
 from federation.views.serving import Reader, for_servers, respond
-from grpc_services.clients import sharing
+from grpc_services.clients import sharing, tweets
 
 
 @for_servers("GET", "HEAD")
@@ -56,3 +57,18 @@ def activity(request: HttpRequest, tweet_id: str) -> HttpResponse:
     entry = reader.get_entry(tweet_id)
     reader.record([entry])
     return respond(activities.serialize_entry(entry))
+
+
+@for_servers("GET", "HEAD")
+def stamp(request: HttpRequest, tweet_id: str, quote_id: str) -> HttpResponse:
+    """Serves a member's consent to a quote. It exists as long as the quote embeds the tweet."""
+    reader = Reader(request)
+    entry, id = reader.get_entry(tweet_id), require_id(quote_id, "quote")
+    # The reader becomes a holder first, so it gets the `Delete` of any stamp that it has seen.
+    reader.record([entry])
+    quote = next((row for row in tweets.get_tweets([id]) if row.id == id), None)
+    if quote is None or quote.quote_of != entry.tweet.entry_id or entry.is_restricted:
+        raise no_such("quote")
+    if not quote.uri and not ((own_entry := entries.find_entry(id)) and own_entry.quote):
+        raise no_such("quote")
+    return respond(quotes.serialize_stamp(entry.tweet, quote))

@@ -1,7 +1,7 @@
 """The idempotent calls by which federation stores the posts of people on other servers."""
 
 from collections.abc import Collection, Sequence
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import call, call_batches
@@ -18,6 +18,9 @@ MAX_URL_LENGTH = 500  # of a post
 MAX_FILES = 16
 MAX_PINS = 5
 _SECONDS_PER_POST = 0.05  # added to the deadline of a batch
+
+# The quoted author's decision, as far as federation knows it. A member's policy still applies.
+Consent = Literal["", "given", "revoked"]
 
 
 class RemoteMention(NamedTuple):
@@ -50,6 +53,11 @@ class RemotePost(NamedTuple):
     language: str = ""
     without_preview: bool = False
     poll: str = ""  # as `polls.dump` writes it
+    quote_url: str = ""  # set in every quote, even if the quoted post is unknown
+    quoted_id: int = 0
+    consent: Consent = ""
+    quote_policy: str = ""  # empty stands for `everyone`
+    restates_policy: bool = False  # `quote_policy` counts even if the version is the stored one
 
 
 class KnownPost(NamedTuple):
@@ -92,6 +100,11 @@ def add_vote(tweet_id: int, *, user_id: int, names: Sequence[str]) -> None:
     """Adds these options of a local poll to a remote person's ballot."""
     request = pb.AddRemoteVoteReq(user_id=str(user_id), tweet_id=str(tweet_id), names=names)
     call(tweets.stub().AddRemoteVote, request, tweets.SERVICE)
+
+
+def detach_quote(quote_id: int, *, user_id: int) -> None:
+    request = pb.DetachRemoteQuoteReq(user_id=str(user_id), quote_id=str(quote_id))
+    call(tweets.stub().DetachRemoteQuote, request, tweets.SERVICE)
 
 
 def find_post(uri: str) -> KnownPost | None:

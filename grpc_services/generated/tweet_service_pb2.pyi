@@ -1759,6 +1759,11 @@ class RemotePostStruct(_message.Message):
     LANGUAGE_FIELD_NUMBER: _builtins.int
     WITHOUT_PREVIEW_FIELD_NUMBER: _builtins.int
     POLL_FIELD_NUMBER: _builtins.int
+    QUOTE_URL_FIELD_NUMBER: _builtins.int
+    QUOTED_ID_FIELD_NUMBER: _builtins.int
+    CONSENT_FIELD_NUMBER: _builtins.int
+    QUOTE_POLICY_FIELD_NUMBER: _builtins.int
+    RESTATES_POLICY_FIELD_NUMBER: _builtins.int
     user_id: _builtins.int
     uri: _builtins.str
     url: _builtins.str
@@ -1775,6 +1780,11 @@ class RemotePostStruct(_message.Message):
     without_preview: _builtins.bool
     poll: _builtins.str
     """JSON, or empty: see grpc_services/clients/polls.py"""
+    quote_url: _builtins.str
+    quoted_id: _builtins.int
+    consent: _builtins.str
+    quote_policy: _builtins.str
+    restates_policy: _builtins.bool
     @_builtins.property
     def mentions(self) -> _containers.RepeatedCompositeFieldContainer[Global___RemoteMentionStruct]: ...
     @_builtins.property
@@ -1799,10 +1809,15 @@ class RemotePostStruct(_message.Message):
         language: _builtins.str = ...,
         without_preview: _builtins.bool = ...,
         poll: _builtins.str = ...,
+        quote_url: _builtins.str = ...,
+        quoted_id: _builtins.int = ...,
+        consent: _builtins.str = ...,
+        quote_policy: _builtins.str = ...,
+        restates_policy: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["content_warning", b"content_warning", "files", b"files", "is_wanted", b"is_wanted", "language", b"language", "mentions", b"mentions", "parent_id", b"parent_id", "parent_url", b"parent_url", "poll", b"poll", "published_ms", b"published_ms", "sensitive", b"sensitive", "text", b"text", "uri", b"uri", "url", b"url", "user_id", b"user_id", "version", b"version", "visibility", b"visibility", "without_preview", b"without_preview"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["consent", b"consent", "content_warning", b"content_warning", "files", b"files", "is_wanted", b"is_wanted", "language", b"language", "mentions", b"mentions", "parent_id", b"parent_id", "parent_url", b"parent_url", "poll", b"poll", "published_ms", b"published_ms", "quote_policy", b"quote_policy", "quote_url", b"quote_url", "quoted_id", b"quoted_id", "restates_policy", b"restates_policy", "sensitive", b"sensitive", "text", b"text", "uri", b"uri", "url", b"url", "user_id", b"user_id", "version", b"version", "visibility", b"visibility", "without_preview", b"without_preview"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -2032,6 +2047,44 @@ class SetRemotePinsRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___SetRemotePinsRes: _TypeAlias = SetRemotePinsRes  # noqa: Y015
+
+@_typing.final
+class DetachRemoteQuoteReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    QUOTE_ID_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    """the quoted author"""
+    quote_id: _builtins.str
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        quote_id: _builtins.str = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["quote_id", b"quote_id", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___DetachRemoteQuoteReq: _TypeAlias = DetachRemoteQuoteReq  # noqa: Y015
+
+@_typing.final
+class DetachRemoteQuoteRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    def __init__(
+        self,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___DetachRemoteQuoteRes: _TypeAlias = DetachRemoteQuoteRes  # noqa: Y015
 
 @_typing.final
 class FindRemoteTweetsReq(_message.Message):

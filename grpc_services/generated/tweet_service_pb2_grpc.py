@@ -191,6 +191,11 @@ class TweetStub:
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsRes.FromString,
                 _registered_method=True)
+        self.DetachRemoteQuote = channel.unary_unary(
+                '/tweet_service.Tweet/DetachRemoteQuote',
+                request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.DetachRemoteQuoteReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.DetachRemoteQuoteRes.FromString,
+                _registered_method=True)
         self.FindRemoteTweets = channel.unary_unary(
                 '/tweet_service.Tweet/FindRemoteTweets',
                 request_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.FindRemoteTweetsReq.SerializeToString,
@@ -448,6 +453,13 @@ class TweetServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def DetachRemoteQuote(self, request, context):
+        """Takes a remote person's post out of a quote, if it is still there. It refuses a local user.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def FindRemoteTweets(self, request, context):
         """Finds such posts, also deleted ones, by their ids on other servers or by their ids here.
         """
@@ -640,6 +652,11 @@ def add_TweetServicer_to_server(servicer, server):
                     servicer.SetRemotePins,
                     request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsRes.SerializeToString,
+            ),
+            'DetachRemoteQuote': grpc.unary_unary_rpc_method_handler(
+                    servicer.DetachRemoteQuote,
+                    request_deserializer=grpc__services_dot_generated_dot_tweet__service__pb2.DetachRemoteQuoteReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_tweet__service__pb2.DetachRemoteQuoteRes.SerializeToString,
             ),
             'FindRemoteTweets': grpc.unary_unary_rpc_method_handler(
                     servicer.FindRemoteTweets,
@@ -1505,6 +1522,33 @@ class Tweet:
             '/tweet_service.Tweet/SetRemotePins',
             grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsReq.SerializeToString,
             grpc__services_dot_generated_dot_tweet__service__pb2.SetRemotePinsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def DetachRemoteQuote(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/tweet_service.Tweet/DetachRemoteQuote',
+            grpc__services_dot_generated_dot_tweet__service__pb2.DetachRemoteQuoteReq.SerializeToString,
+            grpc__services_dot_generated_dot_tweet__service__pb2.DetachRemoteQuoteRes.FromString,
             options,
             channel_credentials,
             insecure,

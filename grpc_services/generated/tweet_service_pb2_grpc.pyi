@@ -113,6 +113,8 @@ class TweetStub:
     """Deletes such a post, if this person is its author."""
     SetRemotePins: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemotePinsReq, _tweet_service_pb2.SetRemotePinsRes]
     """Replaces a remote person's pins with up to five of their public or unlisted posts."""
+    DetachRemoteQuote: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.DetachRemoteQuoteReq, _tweet_service_pb2.DetachRemoteQuoteRes]
+    """Takes a remote person's post out of a quote, if it is still there. It refuses a local user."""
     FindRemoteTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]
     """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
     ListWantedImages: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListWantedImagesReq, _tweet_service_pb2.ListWantedImagesRes]
@@ -208,6 +210,8 @@ class TweetAsyncStub(TweetStub):
     """Deletes such a post, if this person is its author."""
     SetRemotePins: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemotePinsReq, _tweet_service_pb2.SetRemotePinsRes]  # type: ignore[assignment]
     """Replaces a remote person's pins with up to five of their public or unlisted posts."""
+    DetachRemoteQuote: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.DetachRemoteQuoteReq, _tweet_service_pb2.DetachRemoteQuoteRes]  # type: ignore[assignment]
+    """Takes a remote person's post out of a quote, if it is still there. It refuses a local user."""
     FindRemoteTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]  # type: ignore[assignment]
     """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
     ListWantedImages: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListWantedImagesReq, _tweet_service_pb2.ListWantedImagesRes]  # type: ignore[assignment]
@@ -486,6 +490,14 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.SetRemotePinsRes, _abc.Awaitable[_tweet_service_pb2.SetRemotePinsRes]]:
         """Replaces a remote person's pins with up to five of their public or unlisted posts."""
+
+    @_abc_1.abstractmethod
+    def DetachRemoteQuote(
+        self,
+        request: _tweet_service_pb2.DetachRemoteQuoteReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_tweet_service_pb2.DetachRemoteQuoteRes, _abc.Awaitable[_tweet_service_pb2.DetachRemoteQuoteRes]]:
+        """Takes a remote person's post out of a quote, if it is still there. It refuses a local user."""
 
     @_abc_1.abstractmethod
     def FindRemoteTweets(

@@ -45,6 +45,7 @@ from messaging.events.tweets import (
     PollEnded,
     PollVoted,
     PreviewChanged,
+    QuoteAttached,
     QuoteDetached,
     TrendModerated,
     TweetCreated,

@@ -276,3 +276,16 @@ class QuoteDetached(Event):
     quote_of: int
     quote_user_id: int
     at: datetime
+    by_quoter: bool = False  # instead, an edit on another server has dropped the quoted tweet
+
+
+@dataclass(frozen=True, kw_only=True)
+class QuoteAttached(Event):
+    """A stored remote post has become a quote, because the quoted author's consent came later."""
+
+    routing_key = "tweet.quote_attached"
+    id: int
+    user_id: int
+    quote_of: int
+    quote_user_id: int
+    at: datetime

@@ -37,7 +37,9 @@ def get_controlled_tweet(tweet_id: int, *, user_id: int) -> TweetRecord:
     return tweet
 
 
-def detach_quote(*, quote_id: int, user_id: int, tweet_id: int | None = None) -> None:
+def detach_quote(
+    *, quote_id: int, user_id: int, tweet_id: int | None = None, by_quoter: bool = False
+) -> None:
     """Takes the user's tweet out of the quote for good. The user need not see the quote.
 
     Raises `NotFound` unless it quotes a tweet of the user, which must be `tweet_id` if that is set.
@@ -59,5 +61,6 @@ def detach_quote(*, quote_id: int, user_id: int, tweet_id: int | None = None) ->
             quote_of=quote.quote_of,
             quote_user_id=user_id,
             at=timezone.now(),
+            by_quoter=by_quoter,
         )
         publish(event, service="tweets")

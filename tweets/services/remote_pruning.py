@@ -72,10 +72,10 @@ def prune_remote_posts() -> None:
 
 
 def _list_untouched(ids: Collection[int], now: datetime) -> list[Tweet]:
-    """Applies the conditions that need no other service. Only members like or quote such posts."""
+    """Applies the conditions that need no other service. Only members like such posts."""
     thread_id = OuterRef("thread_id")
     tweets = (
-        Tweet.objects.filter(id__in=ids, num_likes=0, num_replies=0, num_quotes=0)
+        Tweet.objects.filter(id__in=ids, num_likes=0, num_replies=0)
         .exclude(visibility=MENTIONED)
         .alias(thread_id=Coalesce("root_id", "id"))
         .filter(
@@ -88,6 +88,9 @@ def _list_untouched(ids: Collection[int], now: datetime) -> list[Tweet]:
             ~_has(ThreadMute, "tweet_id"),
             ~Exists(Tweet.objects.filter(LOCAL_REPLY, root_id=thread_id)),
             ~Exists(Tweet.objects.filter(id=thread_id, url="")),
+            ~Exists(Tweet.objects.filter(quote_of=OuterRef("id"), url="")),
+            ~Exists(Tweet.objects.filter(id=OuterRef("quote_of"), url="")),
+            quote_detached=False,  # a new copy could embed the quoted tweet again
             num_reposts__lte=_MAX_REPOSTS,
         )
     )

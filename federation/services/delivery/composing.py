@@ -11,14 +11,15 @@ from federation.protocol import activities, local_actors
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.services import keys
-from federation.services.delivery import votes
+from federation.services.delivery import quotes, votes
 from grpc_services.clients import moderation, remote_tweets, sharing
 from grpc_services.clients.sharing import LocalProfile
+from grpc_services.clients.tweets import Tweet
 from hydration.shapes import Json
 
 log = logging.getLogger(__name__)
 
-_ENTRY_KINDS = (Kind.CREATE, Kind.UPDATE, Kind.ANNOUNCE)
+_ENTRY_KINDS = (Kind.CREATE, Kind.UPDATE, Kind.ANNOUNCE, Kind.QUOTE_REQUEST)
 _CONSENT_KINDS = (Kind.LIKE, Kind.FOLLOW, Kind.VOTE)  # skipped once their sender stops sharing
 
 
@@ -31,6 +32,7 @@ def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
         {row.sender_id for row in deliveries if row.kind in (Kind.UPDATE_ACTOR, *_CONSENT_KINDS)}
     )
     remote_uris = remote_tweets.get_uris({row.object_id for row in deliveries if row.object_id})
+    requested = quotes.get_requested(deliveries)
     by_activity = defaultdict(list)
     for row in deliveries:
         by_activity[row.kind, row.subject_id, row.version].append(row)
@@ -44,7 +46,9 @@ def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
             entry = entries.drop_lost_recipients(entry)
         try:
             if rows and (
-                activity := _serialize(rows[0], entry, profiles.get(rows[0].sender_id), remote_uris)
+                activity := _serialize(
+                    rows[0], entry, profiles.get(rows[0].sender_id), remote_uris, requested
+                )
             ):
                 bodies |= dict.fromkeys((row.id for row in rows), activities.dump(activity))
         except (Unavailable, *OUTAGES):
@@ -59,7 +63,10 @@ def _serialize(
     entry: SharedEntry | None,
     profile: LocalProfile | None,
     remote_uris: Mapping[int, str],
+    requested: Mapping[int, Tweet],
 ) -> Json | None:
+    if row.kind in quotes.KINDS:
+        return quotes.serialize(row, entry, requested)
     if row.kind == Kind.UPDATE:
         return activities.serialize_edit(entry, row.version) if entry else None
     if row.kind in _ENTRY_KINDS:

@@ -26,7 +26,7 @@ from federation.protocol import uris
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.services import keys
-from federation.services.delivery import holders, keeping, queueing
+from federation.services.delivery import holders, keeping, queueing, quotes
 from federation.services.delivery.queueing import Broadcast
 from grpc_services.clients import accounts, sharing
 
@@ -41,7 +41,7 @@ _ADDRESSED_SQL = "SELECT entry_id FROM federation_addressee WHERE entry_id = ANY
 
 class NewEntry(NamedTuple):
     sender_id: int  # its author or reposter
-    concerned_ids: Collection[int]  # its recipients, or the author of the reposted tweet
+    concerned_ids: Collection[int]  # its recipients, and the quoted or reposted author
     parent_id: int = 0
 
 
@@ -74,6 +74,7 @@ def publish_entries(new_entries: Mapping[int, NewEntry]) -> None:
         _add_addressees(entry)
     for is_direct, group in groupby(shared_entries, key=lambda entry: entry.is_direct):
         _queue({_broadcast_of(entry): entry.inboxes for entry in group}, is_direct=is_direct)
+    quotes.request_consent(shared_entries)
 
 
 def _broadcast_of(entry: SharedEntry) -> Broadcast:

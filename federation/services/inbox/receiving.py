@@ -8,8 +8,11 @@ from common.ids import created_at
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.errors import Dropped
 from federation.models import Actor, Incoming, Job
+from federation.protocol import quotes
 from federation.protocol.incoming import (
+    ACCEPT_QUOTE,
     DELETE_POST,
+    REJECT_QUOTE,
     SAVE_POST,
     VOTE,
     WRAPPED_CREATE,
@@ -21,7 +24,7 @@ from federation.selectors.rows import find_all, find_first
 from federation.services import batching, reports
 from federation.services.delivery import following
 from federation.services.fetching import Fetcher, Task
-from federation.services.inbox import groups, receiving_posts, undoable, votes
+from federation.services.inbox import groups, quoting, receiving_posts, undoable, votes
 from federation.services.remote import actors, profile_urls, refresh_queue
 from federation.services.runner import Work
 
@@ -57,6 +60,9 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
     activity = votes.recognize(row, activity)
     if activity.type in (SAVE_POST, DELETE_POST):
         if not (yield from receiving_posts.apply(row, activity, fetcher)):
+            return
+    elif activity.type == quotes.REQUEST and activity.actor_uri == actor.uri:
+        if not (yield from quoting.apply_request(row, activity, fetcher)):
             return
     elif activity.actor_uri == actor.uri:
         yield from _apply(row, profile_urls.resolve_target(activity), fetcher)
@@ -98,6 +104,8 @@ def _apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
             refresh_queue.queue_profile(actor)
         case "Accept" | "Reject":
             following.apply_response(actor, activity)
+        case type if type in (ACCEPT_QUOTE, REJECT_QUOTE):
+            quoting.apply_response(actor, activity)
         case "Flag":
             reports.receive(actor, activity, key=activity.uri or row.fingerprint)
         case _ if activity.post_uri:

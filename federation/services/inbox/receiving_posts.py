@@ -17,7 +17,7 @@ from federation.protocol.incoming import DELETE_POST, WRAPPED_DELETE, Activity
 from federation.protocol.posts import Post, read_post
 from federation.services import batching
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, posts
+from federation.services.remote import actors, posts, quotes
 from grpc_services.clients import remote_tweets
 
 # A reply waits once, and this long, for a parent that may still come.
@@ -34,6 +34,7 @@ def apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[bool]:
     is_signed = activity.actor_uri == row.signer.uri
     if activity.type == DELETE_POST and is_signed:
         posts.delete(activity.post_uri, row.signer)
+        quotes.revoke(activity.post_uri, row.signer)  # only the id may tell that it is a stamp
     elif activity.post and is_signed:
         return (yield from _save_signed(row, Post(**activity.post), fetcher))
     else:
@@ -145,5 +146,7 @@ def _replies_to_followed(post: Post) -> bool:
 
 
 def _check_deletion(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
+    if (yield from quotes.revoke_if_gone(activity.post_uri, fetcher)):
+        return
     if not (yield from posts.delete_if_gone(activity.post_uri, fetcher)):
         raise Dropped("wrong_signer")

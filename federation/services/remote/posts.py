@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
+from functools import partial
 from typing import NamedTuple
 
 from django.conf import settings
@@ -14,7 +15,7 @@ from federation.protocol.posts import Post, read_post
 from federation.selectors import entries, policies
 from federation.services import saving
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, profile_urls
+from federation.services.remote import actors, profile_urls, quotes
 from grpc_services.clients import remote_tweets, sharing, tweets
 from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
 from grpc_services.clients.tweets import Tweet
@@ -44,24 +45,39 @@ def find_or_fetch(uri: str, fetcher: Fetcher, *, may_wait: bool = False) -> Task
 
 
 def concerns_member(post: Post) -> bool:
-    """Returns whether the post addresses or answers a local user who shares with other servers."""
+    """Returns whether the post addresses, answers or quotes a local user who shares."""
     post = profile_urls.resolve_addressees(post)
     addressees = (*post.to, *post.cc) if post.is_restricted else ()
-    return bool(_find_members([*dict(post.mentions), *addressees]) or _find_local_parent(post))
+    return bool(
+        _find_members([*dict(post.mentions), *addressees])
+        or _find_local_parent(post)
+        or quotes.find_local(post)
+    )
 
 
 def store(
-    post: Post, author: Actor, fetcher: Fetcher, *, is_wanted: bool, may_wait: bool = False
+    post: Post,
+    author: Actor,
+    fetcher: Fetcher,
+    *,
+    is_wanted: bool,
+    may_wait: bool = False,
+    is_quoted: bool = False,
 ) -> Task[int]:
     """Stores the post after its ancestors, and returns its id.
 
     An ancestor or a mention that cannot be fetched is left out. With `may_wait`, a parent that may
-    still come raises `ParentMissing` instead.
+    still come raises `ParentMissing` instead. The site fetches nothing for the quote in an
+    ancestor, or in a post that `is_quoted`.
     """
+    quote = None
+    if post.quote_uri and not is_quoted:
+        store_quoted = partial(store, fetcher=fetcher, is_wanted=True, is_quoted=True)
+        quote = yield from quotes.resolve(post, author, fetcher, store_quoted)
     # An edit keeps its place. A stranger must not make the site store a new thread with each one.
     if not is_wanted and post.parent_uri and remote_tweets.find_post(post.uri):
         mentions = yield from _resolve_mentions(post, author, fetcher)
-        return (yield from _save(post, author, mentions, parent_id=0, is_wanted=False))
+        return (yield from _save(post, author, mentions, parent_id=0, is_wanted=False, quote=quote))
     ancestors, parent_id = yield from _fetch_ancestors(post, author, fetcher, may_wait=may_wait)
     mentions = yield from _resolve_mentions(post, author, fetcher)
     for ancestor in reversed(ancestors):
@@ -78,7 +94,7 @@ def store(
         and uris.host_of(post.parent_uri) == author.host
     ):
         raise ParentMissing
-    return (yield from _save(post, author, mentions, parent_id, is_wanted=is_wanted))
+    return (yield from _save(post, author, mentions, parent_id, is_wanted=is_wanted, quote=quote))
 
 
 def delete(uri: str, author: Actor) -> None:
@@ -192,7 +208,13 @@ def _find_members(actor_uris: Sequence[str]) -> dict[str, int]:
 
 
 def _save(
-    post: Post, author: Actor, mentions: Sequence[RemoteMention], parent_id: int, *, is_wanted: bool
+    post: Post,
+    author: Actor,
+    mentions: Sequence[RemoteMention],
+    parent_id: int,
+    *,
+    is_wanted: bool,
+    quote: quotes.Quote | None = None,
 ) -> Task[int]:
     resolved_post = RemotePost(
         user_id=author.id,
@@ -213,7 +235,10 @@ def _save(
         poll=post.poll,
         without_preview=not _may_preview(post, author),
     )
-    return saving.save(resolved_post)
+    quote = quote or quotes.find(post, author)
+    id = yield from saving.save(quotes.add_fields(resolved_post, post, author, quote))
+    quotes.remember(id, quote)
+    return id
 
 
 def _may_preview(post: Post, author: Actor) -> bool:

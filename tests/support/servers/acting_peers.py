@@ -16,6 +16,7 @@ from tests.support.servers.acting_polls import Polls
 from tests.support.servers.loopback_sites import Exchange, respond
 from tests.support.servers.peers import Person, edit_of, serve_json
 from tests.support.servers.profiles import Profile
+from tests.support.servers.quoting_peers import Quoting
 
 Json: TypeAlias = dict[str, Any]
 Pair: TypeAlias = tuple[str, str]  # the ids of two actors; the first follows or blocks the second
@@ -42,6 +43,7 @@ class Server:
         self.outbox: deque[tuple[Person, Json]] = deque()
         # The inboxes with these URLs respond with this status. After a 504, the activity counts.
         self.failures: dict[str, int] = {}
+        self.quoting = Quoting(self)
         self._lock = Lock()
         self._signed_at = time.time() - 3000  # each request is signed one second later
         self.inbox_peer.routes["/inbox"] = partial(self._receive, None)
@@ -173,6 +175,8 @@ class Server:
         respond(status)(exchange)
 
     def _apply(self, activity: Json) -> None:
+        if self.quoting.apply(activity):
+            return
         actor, object = activity["actor"], activity["object"]
         match activity["type"], object["type"] if isinstance(object, dict) else "":
             case "Follow", _:

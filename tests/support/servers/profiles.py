@@ -31,6 +31,9 @@ class Profile:
     lists_choices: bool = False
     # Its polls have `votersCount`, and keep `endTime` when they are closed.
     counts_voters: bool = True
+    can_quote: bool = False
+    # It asks before it quotes, and responds to such requests with a stamp.
+    asks_to_quote: bool = False
     can_follow: bool = True
     can_block: bool = True
     post_type: str = "Note"
@@ -48,6 +51,8 @@ MASTODON = Profile(
     reports_ended_follows=True,
     forwards_replies=True,
     has_polls=True,
+    can_quote=True,
+    asks_to_quote=True,
     warning={"sensitive": True, "summary": "<spoilers>"},
 )
 GOTOSOCIAL = Profile(
@@ -60,7 +65,11 @@ GOTOSOCIAL = Profile(
     lists_choices=True,
 )
 MISSKEY = Profile(
-    "Misskey", has_polls=True, counts_voters=False, warning={"sensitive": True, "summary": "\u200b"}
+    "Misskey",
+    has_polls=True,
+    counts_voters=False,
+    can_quote=True,
+    warning={"sensitive": True, "summary": "\u200b"},
 )
 LEMMY = Profile(
     "Lemmy",

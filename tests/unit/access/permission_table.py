@@ -371,6 +371,7 @@ tweet_service.Tweet/SaveRemoteTweet    UNAUTHENTICATED  denied denied NOT_FOUND 
 tweet_service.Tweet/SaveRemoteTweets   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/SetRemotePins      UNAUTHENTICATED  denied denied NOT_FOUND  denied
 tweet_service.Tweet/DeleteRemoteTweet  UNAUTHENTICATED  none   none   none       none
+tweet_service.Tweet/DetachRemoteQuote  UNAUTHENTICATED  denied denied denied     denied
 tweet_service.Tweet/FindRemoteTweets   UNAUTHENTICATED  none   none   none       none
 tweet_service.Tweet/FindUsersWithContent UNAUTHENTICATED found none   none       none
 tweet_service.Tweet/ListCollection     UNAUTHENTICATED  found  none   none       none

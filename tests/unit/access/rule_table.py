@@ -135,6 +135,8 @@ tweets.store_remote_post is_wanted=no reaches_member=no visibility=public      f
 tweets.join_remote_reply visibility=public mentions_parent_author=no           allowed
 tweets.join_remote_reply visibility=followers mentions_parent_author=yes       allowed
 tweets.join_remote_reply visibility=followers mentions_parent_author=no        forbidden
+tweets.embed_in_remote_post visibility=unlisted                                allowed
+tweets.embed_in_remote_post visibility=followers                               forbidden
 tweets.edit_remote_post  visibility=followers new_visibility=public            allowed
 tweets.edit_remote_post  visibility=public new_visibility=followers            forbidden
 

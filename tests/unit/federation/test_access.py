@@ -33,6 +33,8 @@ path                                 unsigned follower stranger forger suspended
 /ap/users/9999999999999999999        404      404      404      404    403       403
 /ap/tweets/{public}                  200      200      200      200    403       403
 /ap/tweets/{unlisted}                200      200      200      200    403       403
+/ap/tweets/{public}/quotes/{quote}   200      200      200      200    403       403
+/ap/tweets/{public}/quotes/{of_bob}  404      404      404      404    403       403
 /ap/tweets/{followers}               404      200      404      404    403       403
 /ap/tweets/{followers}/activity      404      200      404      404    403       403
 /ap/tweets/{followers}/replies       404      200      404      404    403       403
@@ -60,7 +62,9 @@ def tweet_ids(alice, bob, sign_in, post):
 
 @pytest.mark.core
 @pytest.mark.parametrize("reader", HEAD[1:])
-def test_reads_follow_the_table(fediverse, peer, dora, alice, bob, tweet_ids, settings, reader):
+def test_reads_follow_the_table(
+    fediverse, peer, dora, alice, bob, tweet_ids, post, settings, reader
+):
     follow = fediverse.follow(dora, alice)
     if reader == "stranger":
         fediverse.send(dora, "Undo", follow)
@@ -71,6 +75,7 @@ def test_reads_follow_the_table(fediverse, peer, dora, alice, bob, tweet_ids, se
     elif reader == "unlisted":
         settings.FEDERATION = "listed"
     ids = {"alice": alice.id, "bob": bob.id, "dora": account_of(dora).id, **tweet_ids}
+    ids["quote"] = post(quote_of=ids["public"])
     paths = {
         path: path.format(a=f"acct:Alice@{HOST}", b=f"acct:bob@{HOST}", **ids) for path, *_ in ROWS
     }

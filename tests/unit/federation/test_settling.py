@@ -40,7 +40,7 @@ class World:
         self.people = [server.add_person(name) for name in ("xia", "yuki")]
         self.ids = {person: self.network.look_up(person.uri).result_id for person in self.people}
         self.tweets, self.deleted_uris, self.log = [], {}, []
-        self.their_uris = set()
+        self.their_uris, self.revoked_uris = set(), set()
         self.voting = Voting(server, clients, seed)
 
     def step(self):
@@ -53,6 +53,8 @@ class World:
         )[0]
         self.log.append(f"{member.username}, {person.handle[:3]}: {act(member, person)}")
         self.log += self.voting.step(member, person)
+        if self.random.random() < 0.25:
+            self.log.append(self.quote(member, person))
 
     def act_here(self, member, person):
         follow = {"follower_id": member.id, "following_id": self.ids[person]}
@@ -109,6 +111,31 @@ class World:
         for id in Tweet.objects.filter(uri=post["id"]).values_list("id", flat=True):
             self.clients[member].generic(method, f"/tweet/{id}/like")
         return f"we {method} a like"
+
+    def quote(self, member, person):
+        """One side quotes the other's post, or takes its own post out of a quote."""
+        quoting, client = self.server.quoting, self.clients[member]
+        theirs = Tweet.objects.exclude(uri="").order_by("id")
+        action = self.random.choice(["they quote", "we quote"] * 2 + ["they revoke", "we detach"])
+        if action == "they quote" and self.tweets and self.server.profile.can_quote:
+            uri = tweet_uri(self.random.choice(self.tweets)[1]["id"])
+            self.their_uris.add(quoting.quote(person, uri, "look")["id"])
+        elif action == "we quote" and (quoted := theirs.last()):
+            client.post("/tweet", {"content": "look", "quote_of": str(quoted.id)})
+        elif action == "they revoke" and quoting.issued:
+            self.revoked_uris.add(uri := min(quoting.issued))
+            quoting.revoke(uri)
+        elif action == "we detach" and (quote := theirs.filter(quote_user_id=member.id).last()):
+            client.delete(f"/tweet/{quote.quote_of}/quotes/{quote.id}")
+        return action
+
+    def list_quotes_without_consent(self):
+        """Returns the quotes that one side embeds, although the other has withdrawn its consent."""
+        is_detached = {t.uri or tweet_uri(t.id): t.quote_detached for t in Tweet.objects.all()}
+        return [
+            *(uri for uri in self.server.quoting.approved if is_detached.get(uri)),
+            *(uri for uri in self.revoked_uris if not is_detached[uri]),
+        ]
 
     def list_deleted_copies(self):
         """Leaves out the posts of a member who has a block with everybody there."""
@@ -169,6 +196,7 @@ def test_both_sides_agree_once_everything_has_settled(
         assert ours.requests == theirs.requests == set(), log
         assert ours.blocks == theirs.blocks, log
         assert world.deleted_uris.keys().isdisjoint(server.copies), log
+        assert world.list_quotes_without_consent() == [], log
         assert theirs.likes <= ours.likes, log
         assert ours.posts.keys() & world.their_uris <= server.posts.keys(), log
         assert not Delivery.objects.exists(), log

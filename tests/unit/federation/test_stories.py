@@ -70,6 +70,27 @@ class Story:
             likes = self.agree().likes
         assert len(likes) == 2
 
+    def quote(self):
+        quoting, asks = self.server.quoting, self.profile.asks_to_quote
+        body = {"content": "See", "quote_of": str(tweet_of(self.her_post).id)}
+        our_id = self.client.post("/tweet", body).json()["tweet"]["id"]
+        self.server.settle()
+        assert ("quoteAuthorization" in self.server.copies[tweet_uri(our_id)]) == asks
+        if self.profile.can_quote:
+            hers = quoting.quote(self.xia, tweet_uri(our_id), "Indeed")
+            self.server.settle()
+            assert (tweet_of(hers).content, hers["id"] in quoting.approved) == ("Indeed", asks)
+            self.client.delete(f"/tweet/{our_id}/quotes/{tweet_of(hers).id}")
+            self.server.settle()
+            assert quoting.approved == {}
+            self.server.delete(hers)
+        if asks:
+            quoting.revoke(tweet_uri(our_id))
+            self.server.settle()
+            assert "quote" not in self.server.copies[tweet_uri(our_id)]
+        self.client.delete(f"/tweet/{our_id}")
+        self.agree()
+
     def edit(self):
         self.client.patch(f"/tweet/{self.our_id}", {"content": "Where is it?"})
         self.server.edit(self.her_post, "Much snow")
@@ -133,6 +154,7 @@ def test_both_sides_agree_throughout_a_whole_story(serve, profile, alice, as_ali
     if profile.forwards_replies:
         story.get_a_strangers_reply()
     story.like()
+    story.quote()
     story.edit()
     if profile.has_polls:
         story.vote()

@@ -27,7 +27,7 @@ from grpc_services.clients.contacts import get_contacts, has_block
 from grpc_services.clients.remote_tweets import KnownPost, RemotePost
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from grpc_services.domain import recipients
-from grpc_services.domain.constants import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
+from grpc_services.domain.constants import EVERYONE, FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from grpc_services.permissions import act_for_remote
 from hydration.invalidate import Change, drop_after_commit
 from hydration.read import is_visible, load_people
@@ -46,7 +46,7 @@ from tweets.services.importing import saving
 from tweets.services.importing.links import link_parent
 from tweets.services.link_previews import decline_previews
 from tweets.services.remote import files as remote_files
-from tweets.services.remote import images, polls
+from tweets.services.remote import images, polls, quotes
 from tweets.services.remote.files import File
 from tweets.services.unsaved import build_unsaved_tweet, with_id
 from tweets.text.entities import dump_mentions, entities_of
@@ -110,11 +110,16 @@ def _create(post: RemotePost) -> int:
         check_reply(parent, user_id=post.user_id, visibility=post.visibility)
         tweet = replace(tweet, parent_id=parent.id, root_id=parent.root_id or parent.id)
     reaches_member = bool(parent and not parent.url) or not all(map(is_handle, usernames.values()))
+    quoted = quotes.find_quoted(post)
+    reaches_member |= bool(quoted and not quoted.url and post.visibility != MENTIONED)
     permissions.store_remote_post.check(
         is_wanted=post.is_wanted, reaches_member=reaches_member, visibility=post.visibility
     )
     if not reaches_member and tweet.created_at < timezone.now() - MAX_NEW_AGE:
-        return _write_old(tweet, source)
+        id = _write_old(tweet, source)
+        quotes.amend(id, post._replace(restates_policy=False))
+        return id
+    tweet = quotes.embed(tweet, quoted, post)
     id = with_new_id(lambda id: _write_new(with_id(tweet, id), source), model=(Tweet, RemoteTweet))
     if tweet.visibility == MENTIONED:
         with suppress(*OUTAGES):  # the worker repeats this step
@@ -199,6 +204,7 @@ def _build_tweet(
         sensitive=post.sensitive,
         language=post.language,
         poll=polls.read_poll(post),
+        quote_policy=post.quote_policy or EVERYONE,
     )
 
 
@@ -236,6 +242,7 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
     id = known_post.id
     if post.version == known_post.version:
         polls.update_numbers(id, post)
+        quotes.amend(id, post)
     if post.version <= known_post.version or not (original := selectors.find_tweet(id)):
         return id
     permissions.edit_remote_post.check(
@@ -254,6 +261,7 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
     leaves_parent = original.parent_user_id and not _may_join(
         post, original.parent_user_id, remaining_ids
     )
+    quotes.edit(original, post)
     listed_files = remote_files.list_files(post)
     tweet = _build_tweet(
         _Source(post, listed_files), usernames, None if leaves_parent else original.parent_user_id
@@ -276,6 +284,8 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
             remove_tweets([id])
             RemoteTweet.objects.filter(id=id).delete()
             return _write_new(with_id(tweet, new_id()), _Source(post, files))
+        if row.quote_of or row.quote_detached:
+            tweet = quotes.without_link(tweet, post)
         if tweet.is_preview_removed and not row.is_preview_removed:
             decline_previews([row])
         media_column = remote_files.dump_media(files, copies)

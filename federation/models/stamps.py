@@ -1,0 +1,18 @@
+"""The consent that people on other servers have given to quotes of their posts."""
+
+from django.db import models
+
+from federation.models.remote import Actor
+
+
+class Stamp(models.Model):
+    """A `QuoteAuthorization` on another server. Its `Delete` names only its id."""
+
+    # the quote, which is a local tweet or a remote post
+    id = models.BigIntegerField(primary_key=True)
+    uri = models.TextField(db_index=True)
+    # the quoted author; without a constraint, so that release 0.5.0 can still delete an actor
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="stamps", db_constraint=False)
+
+    def __str__(self) -> str:
+        return self.uri

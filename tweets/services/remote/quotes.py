@@ -1,0 +1,162 @@
+"""Makes a remote post a quote, and keeps its policy for quotes up to date.
+
+Consent may come or go after the post, and without an edit. Until it comes, the text has a link.
+"""
+
+import re
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
+
+from django.utils import timezone
+
+from common.database.transactions import atomic
+from common.errors import Forbidden, NotFound
+from grpc_services.clients.remote_people import require_remote
+from grpc_services.clients.remote_tweets import RemotePost
+from grpc_services.clients.tweets import Mention
+from grpc_services.clients.tweets import Tweet as TweetRecord
+from grpc_services.domain.constants import EVERYONE
+from hydration.invalidate import Change, drop_after_commit
+from hydration.read import is_visible
+from messaging.events import PolicyChanged, QuoteAttached, TweetsAmended
+from messaging.outbox import publish
+from tweets import permissions, selectors
+from tweets.models import RemoteTweet, Tweet
+from tweets.rules.policies import check_quote
+from tweets.services.controls import detach_quote
+from tweets.services.counters import count_quote
+from tweets.services.link_previews import decline_previews
+from tweets.text.entities import dump_mentions, entities_of, load_mentions
+
+_LINK = re.compile(r"(?<!\S)RE: (https://\S+)$", re.MULTILINE)
+
+
+def find_quoted(post: RemotePost) -> TweetRecord | None:
+    """Returns the tweet that the post may embed."""
+    quoted = selectors.find_tweet(post.quoted_id) if post.consent == "given" else None
+    if quoted is None or not permissions.embed_in_remote_post.allows(visibility=quoted.visibility):
+        return None
+    if quoted.url:  # its own server has applied its policy
+        return quoted
+    try:
+        check_quote(quoted, user_id=post.user_id)
+    except Forbidden:
+        return None
+    return quoted if is_visible(quoted, viewer_id=post.user_id) else None
+
+
+def embed(tweet: TweetRecord, quoted: TweetRecord | None, post: RemotePost) -> TweetRecord:
+    """Completes a post that is not written yet."""
+    if quoted:
+        return without_link(replace(tweet, quote_of=quoted.id, quote_user_id=quoted.user_id), post)
+    if post.consent == "revoked":
+        return without_link(replace(tweet, quote_detached=True), post)
+    return tweet
+
+
+def without_link(tweet: TweetRecord, post: RemotePost) -> TweetRecord:
+    content, mentions = _drop_link(tweet.content, tweet.entities.mentions, post.quote_url)
+    return replace(tweet, content=content, entities=entities_of(content, tuple(mentions)))
+
+
+def _drop_link(content: str, mentions: Sequence[Mention], url: str) -> tuple[str, list[Mention]]:
+    """Removes the `RE:` line. It often has the post's page, which ends as the post's id does."""
+    ending = url.rstrip("/").rpartition("/")[2]
+    for match in _LINK.finditer(content):
+        if url and match[1].rstrip("/").endswith(f"/{ending}"):
+            before, after = content[: match.start()].rstrip(), content[match.end() :]
+            rest = before + after if before else after.lstrip()
+            shift = len(content) - len(rest)
+            return rest, [
+                mention
+                if mention.end <= match.start()
+                else replace(mention, start=mention.start - shift, end=mention.end - shift)
+                for mention in mentions
+                if not match.start() < mention.end <= match.end()
+            ]
+    return content, [*mentions]
+
+
+def amend(id: int, post: RemotePost) -> None:
+    """Applies a copy that has the stored post's own version."""
+    if (post.consent or post.restates_policy) and (tweet := selectors.find_tweet(id)):
+        if post.restates_policy:
+            _set_policy(tweet, post)
+        _apply_consent(tweet, post)
+
+
+def edit(tweet: TweetRecord, post: RemotePost) -> None:
+    """Applies a later version. One that no longer names the quoted post detaches it."""
+    _set_policy(tweet, post)
+    names_another = post.quoted_id not in (0, tweet.quote_of)
+    if tweet.quote_of and (not post.quote_url or (names_another and _has_quoted(tweet))):
+        detach(tweet.id, user_id=tweet.quote_user_id or 0, by_quoter=True)
+    else:
+        _apply_consent(tweet, post)
+
+
+def detach(quote_id: int, *, user_id: int, by_quoter: bool = False) -> None:
+    with suppress(NotFound):  # it is already detached, or deleted
+        detach_quote(quote_id=quote_id, user_id=user_id, by_quoter=by_quoter)
+
+
+def _has_quoted(tweet: TweetRecord) -> bool:
+    """A quoted post that was pruned has another id once it is fetched again."""
+    return Tweet.objects.filter(id=tweet.quote_of or 0).exists()
+
+
+def _set_policy(tweet: TweetRecord, post: RemotePost) -> None:
+    if (policy := post.quote_policy or EVERYONE) == tweet.quote_policy:
+        return
+    with atomic("tweets"):
+        if Tweet.objects.lock([tweet.id]) and _is_current(tweet.id, post):
+            Tweet.objects.filter(id=tweet.id).update(quote_policy=policy)
+            drop_after_commit("tweets", Change(entries=[tweet.id]))
+            publish(PolicyChanged(tweet_id=tweet.id, at=timezone.now()), service="tweets")
+
+
+def _is_current(id: int, post: RemotePost) -> bool:
+    return RemoteTweet.objects.filter(id=id, version__lte=post.version).exists()
+
+
+def _apply_consent(tweet: TweetRecord, post: RemotePost) -> None:
+    if tweet.quote_detached or not post.consent:
+        return
+    if post.consent == "revoked" and tweet.quote_of:
+        detach(tweet.id, user_id=tweet.quote_user_id or 0)
+    elif post.consent == "revoked":
+        _replace_link(tweet, None, post)
+    elif not (tweet.quote_of and _has_quoted(tweet)) and (quoted := find_quoted(post)):
+        require_remote(post.user_id)
+        _replace_link(tweet, quoted, post)
+
+
+def _replace_link(tweet: TweetRecord, quoted: TweetRecord | None, post: RemotePost) -> None:
+    """Embeds the quoted post, or without one, marks the quote as detached. This is no edit."""
+    ids, now = {tweet.id, quoted.id if quoted else tweet.id}, timezone.now()
+    with atomic("tweets"):
+        rows = Tweet.objects.lock(ids)
+        if rows.keys() != ids or not _is_current(tweet.id, post):
+            return
+        row = rows[tweet.id]
+        if row.quote_detached or row.quote_of != tweet.quote_of:
+            return
+        decline_previews([row])
+        content, mentions = _drop_link(row.content, load_mentions(row.mentions), post.quote_url)
+        Tweet.objects.filter(id=row.id).update(
+            content=content,
+            mentions=dump_mentions(mentions),
+            quote_of=quoted.id if quoted else None,
+            quote_user_id=quoted.user_id if quoted else None,
+            quote_detached=quoted is None,
+        )
+        drop_after_commit("tweets", Change(entries=[row.id]))
+        if quoted is None:
+            publish(TweetsAmended(ids=(row.id,), at=now), service="tweets")
+            return
+        count_quote(quoted.id)
+        event = QuoteAttached(
+            id=row.id, user_id=row.user_id, quote_of=quoted.id, quote_user_id=quoted.user_id, at=now
+        )
+        publish(event, service="tweets")
