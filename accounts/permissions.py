@@ -5,6 +5,7 @@ from typing import Protocol
 
 from django.template.defaultfilters import pluralize
 
+from accounts.move_permissions import *  # noqa: F403 callers find every rule in this module
 from accounts.role_permissions import *  # noqa: F403 callers find every rule in this module
 from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_such
 from common.permissions import Decision, Rule, may_moderate

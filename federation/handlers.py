@@ -8,6 +8,7 @@ from federation.services.delivery import (
     following,
     hosts,
     likes,
+    moves,
     poll_updates,
     publishing,
     queueing,
@@ -109,6 +110,11 @@ def publish_profile_images(batch: Sequence[events.MediaChanged]) -> None:
         publishing.publish_profile(user_id)
 
 
+def publish_moves(batch: Sequence[events.UserMoved]) -> None:
+    for event in batch:
+        moves.publish_move(user_id=event.user_id, move_id=event.id)
+
+
 def forget_users(batch: Sequence[events.UserDeleted]) -> None:
     user_ids = [event.id for event in batch]
     Actor.objects.filter(id__in=user_ids).delete()
@@ -167,6 +173,7 @@ HANDLERS: dict[str, Handler] = {
     "federation.delivery_sliced": queue_next_slices,
     "user.restored": publish_profiles,
     "user.updated": publish_profiles,
+    "user.moved": publish_moves,
     "media.changed": publish_profile_images,
     "user.unblocked": sync_blocks,
     "user.unfollowed": sync_follows,

@@ -3,11 +3,12 @@
 import grpc
 
 from common.ids import require_id
+from federation.selectors.actors import describe_actors
 from federation.selectors.health import has_overdue_deliveries
 from federation.selectors.recipients import find_undeliverable
 from federation.services.remote import import_queue
 from grpc_services.clients.calls import MAX_IDS
-from grpc_services.clients.federation import LOOKUP_RESULT
+from grpc_services.clients.federation import ACTOR, LOOKUP_RESULT
 from grpc_services.generated import federation_service_pb2 as pb
 from grpc_services.generated.federation_service_pb2_grpc import FederationServicer as Base
 from grpc_services.requests import check_size, read_ids
@@ -31,3 +32,7 @@ class FederationServicer(Base):
     ) -> pb.FindUndeliverableRes:
         user_ids = find_undeliverable(read_ids("user_ids", request.user_ids))
         return pb.FindUndeliverableRes(user_ids=map(str, user_ids))
+
+    def GetActors(self, request: pb.GetActorsReq, context: grpc.ServicerContext) -> pb.GetActorsRes:
+        actors = describe_actors(read_ids("user_ids", request.user_ids))
+        return pb.GetActorsRes(actors=map(ACTOR.to_proto, actors))

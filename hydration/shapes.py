@@ -124,6 +124,9 @@ class UserSerializer(ShapeSerializer):
     left = serializers.BooleanField(
         required=False, help_text="only if the user has left the site; their tweets stay"
     )
+    moved_to_id = serializers.CharField(
+        required=False, help_text="only if the user has moved: the id of the new account"
+    )
     renamed_at = serializers.DateTimeField(
         required=False, help_text="only for 30 days after a change of the username"
     )
@@ -160,6 +163,8 @@ def serialize_user(user: User, *, relation: Relation | None = None) -> Json:
         data["url"] = user.url
     if user.left_at:
         data["left"] = True
+    if user.moved_to_id:
+        data["moved_to_id"] = str(user.moved_to_id)
     if user.renamed_at:
         data["renamed_at"] = format_time(user.renamed_at)
     if relation is None:

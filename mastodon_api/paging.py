@@ -10,10 +10,10 @@ from django.utils.encoding import escape_uri_path
 from common.ids import MAX_ID
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call
-from mastodon_api.entities.accounts import Account, serialize_account
+from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import PLAIN_BOUNDS, STATUS_BOUNDS, BoundCodec
-from mastodon_api.presentation import serialize_raw_tweets
+from mastodon_api.presentation import serialize_accounts, serialize_raw_tweets
 from operations.responses import UserPage
 
 Page = TypeVar("Page", bound=Mapping[str, Any])
@@ -45,7 +45,7 @@ def read_statuses(call: Call, read: TweetListOperation, **arguments: Any) -> lis
 
 def read_accounts(call: Call, read: Callable[..., UserPage], **arguments: Any) -> list[Account]:
     users = read_older_page(call, read, OTHER_PAGE_SIZES, **arguments)["users"]
-    return [serialize_account(user, call.site) for user in users]
+    return serialize_accounts(users, call.site)
 
 
 def read_page(

@@ -22,7 +22,7 @@ from mastodon_api.entities.statuses import (
 )
 from mastodon_api.expiring_cache import ExpiringCache
 from mastodon_api.json_templates import Template, find_template
-from operations.json_types import Tweet, UserSummary
+from operations.json_types import Tweet, User, UserSummary
 from tweets import operations as tweets
 
 # Counts and bios in statuses and notifications may be this old. A change of name, avatar or locked
@@ -113,6 +113,25 @@ def list_filters() -> list[Filter]:
     return list(map(serialize_filter, accounts.list_filter_groups()["groups"]))
 
 
+def serialize_accounts(users: Sequence[User], site: str) -> list[Account]:
+    serialized = [serialize_account(user, site) for user in users]
+    add_moved(users, serialized, site)
+    return serialized
+
+
+def add_moved(users: Sequence[User], serialized: Sequence[Account], site: str) -> None:
+    """Adds `moved` to the accounts that have moved. Only those cause a call."""
+    ids = [user["moved_to_id"] for user in users if "moved_to_id" in user]
+    targets = {
+        target["id"]: serialize_account(target, site)
+        for batch in batched(ids, _BATCH_SIZE)
+        for target in accounts.get_public_profiles(batch)["users"]
+    }
+    for user, account in zip(users, serialized, strict=True):
+        if target := targets.get(user.get("moved_to_id", "")):
+            account["moved"] = target
+
+
 def get_accounts(authors: Iterable[UserSummary | None], site: str) -> dict[str, Account]:
     """Returns the authors' accounts by id.
 
@@ -144,14 +163,14 @@ def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
         return account_json
 
     users = {
-        user["id"]: user
+        account["id"]: account
         for ids in batched(missing.values(), _BATCH_SIZE)
-        for user in accounts.get_public_profiles(ids)["users"]
+        for account in serialize_accounts(accounts.get_public_profiles(ids)["users"], site)
     }
     for author, id in missing.items():
         if id not in users:  # suspended or deleted just now
             raise _unknown_author()
-        account_json[author] = orjson.dumps(serialize_account(users[id], site))
+        account_json[author] = orjson.dumps(users[id])
         _accounts.set((author, site), account_json[author], _CACHE_SECONDS)
     return account_json
 

@@ -65,6 +65,7 @@ class User(UserSummary):
     email: NotRequired[str]
     messages_from: NotRequired[str]
     left: NotRequired[bool]
+    moved_to_id: NotRequired[str]
     renamed_at: NotRequired[str]
     reply_policy: NotRequired[str]
     quote_policy: NotRequired[str]

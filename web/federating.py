@@ -10,8 +10,9 @@ from accounts import operations as accounts
 from common.errors import NotFound, ServiceError, Unavailable
 from common.fediverse.ids import MEDIA_TYPES, tweet_uri, user_uri
 from federation import operations as federation
-from operations.json_types import Tweet, User
+from operations.json_types import Author, Tweet, User
 from tweets import operations as tweets
+from web.lookups import find_users
 from web.pages.rendering import is_partial
 from web.visitors import COOKIE_LIFETIME, DECIDED_COOKIE, Request
 
@@ -72,6 +73,12 @@ def start_fill(request: Request, subject: User | Tweet, *, is_post: bool) -> str
     if not (settings.FEDERATES and request.visitor and "url" in subject and is_first_page):
         return None
     return subject["id"] if federation.request_fill(subject["id"], is_post=is_post) else None
+
+
+def find_new_account(user: User) -> Author | None:
+    """Returns the account to which the user has moved, if the visitor may see it."""
+    id = user.get("moved_to_id")
+    return find_users([id]).get(id) if id else None
 
 
 def remember_decided(response: HttpResponse) -> None:

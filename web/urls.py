@@ -16,6 +16,7 @@ from web.views import (
     drafts,
     explore,
     fills,
+    interactions,
     lists,
     live,
     members,
@@ -37,6 +38,7 @@ from web.views.settings import (
     domain_blocks,
     emails,
     filters,
+    moving,
     own_data,
     push,
     security,
@@ -211,6 +213,7 @@ FEDERATING_FORMS = {
     "fills/<int:subject_id>": fills.state,
     "settings/servers": domain_blocks.overview,
     "settings/servers/of/<int:user_id>": domain_blocks.of_person,
+    "settings/move": moving.overview,
 }
 ACTIONS = {
     "announcements/<int:announcement_id>/dismiss": announcements.dismiss,
@@ -271,4 +274,7 @@ urlpatterns = [
     *_routes(require_http_methods(["GET", "HEAD", "POST"]), FORMS),
     *_routes(_require_form_post, ACTIONS),
 ]
-federating_patterns = _routes(require_http_methods(["GET", "HEAD", "POST"]), FEDERATING_FORMS)
+federating_patterns = [
+    *_routes(require_http_methods(["GET", "HEAD", "POST"]), FEDERATING_FORMS),
+    path("authorize_interaction", require_safe(interactions.authorize)),
+]

@@ -136,6 +136,13 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "If you did not change it, a moderator may have. You can ask us: {url}/about/contact",
         "If no moderator did, change your password: {url}/settings/password",
     ),
+    "moved": (
+        "Your account on {site} has moved",
+        "The followers of @{username} are being moved to an account on another server.",
+        "If you did not start this, remove the notice at once, which stops the move where it has "
+        "not arrived yet: {url}/settings/move",
+        "Then change your password, and write to us: {url}/about/contact",
+    ),
     "two_factor_on": (
         "Two-step log-in is on for {site}",
         "The account @{username} now needs a second factor to log in.",

@@ -107,9 +107,17 @@ class User(AbstractBaseUser, PermissionsMixin):
     federates_from = models.BigIntegerField(null=True, blank=True)
     # Only processes of version 0.5.0 use this column, and they may run beside this code.
     has_never_shared = models.BooleanField(default=False, db_default=False)
+    # The remote accounts that may move their followers here: a list of `{"user_id", "username",
+    # "uri"}`. These are copies, because servers still check an alias after its account is deleted.
+    aliases = models.JSONField(null=True, blank=True)
+    # the account that the profile names as its successor; it may have been deleted
+    moved_to_id = models.BigIntegerField(null=True, blank=True)
     # free text; if it is empty, the username is shown
     display_name = models.CharField(max_length=50, blank=True)
     bio = models.CharField(max_length=160, blank=True)
+    # A remote person's whole bio, if `bio` has only its beginning. A wider `bio` would break the
+    # prepared statements of running processes.
+    long_bio = models.TextField(blank=True, default="", db_default="")
     website = models.CharField(max_length=200, blank=True, default="", db_default="")
     location = models.CharField(max_length=30, blank=True, default="", db_default="")
     # up to four pairs of a name and a value, as a JSON array of arrays

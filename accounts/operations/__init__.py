@@ -83,6 +83,7 @@ from accounts.operations.login_steps import (
     read_pending_login,
     read_reset_link,
 )
+from accounts.operations.moving import add_alias, cancel_move, list_aliases, move_away, remove_alias
 from accounts.operations.preferences import (
     feature_tag,
     get_account_with_preferences,

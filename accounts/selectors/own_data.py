@@ -25,6 +25,7 @@ from accounts.models import (
     Grant,
     Identity,
     ListMember,
+    Move,
     Mute,
     Note,
     PeopleList,
@@ -52,10 +53,13 @@ def _serialize_profile(user: User) -> Row:
     images = {name: media.load_one(getattr(user, name)) for name in ("avatar", "header")}
     custom_fields = orjson.loads(user.fields or "[]")
     identity = Identity.objects.filter(user_id=user.id).values("issuer", "subject").first()
+    move = Move.objects.filter(user_id=user.id)
     return {
         "id": str(user.id),
         **{name: getattr(user, name) for name in _PROFILE_FIELDS},
         **({"federates": user.is_sharing} if settings.FEDERATES else {}),
+        **({"aliases": user.aliases} if user.aliases else {}),
+        **({"move": move.values("target_uri", "moved_at").first()} if user.moved_to_id else {}),
         **({"left_at": user.left_at} if user.has_left else {}),
         **({"identity": identity} if identity else {}),
         "last_seen_on": user.last_login and user.last_login.date().isoformat(),

@@ -2,19 +2,32 @@
 
 from django.contrib.auth.hashers import make_password
 
-from accounts.models import Block, EmailState, Follow, FollowRequest, ListMember, Mute, Note, User
+from accounts.models import (
+    Block,
+    EmailState,
+    Follow,
+    FollowRequest,
+    ListMember,
+    Move,
+    Mute,
+    Note,
+    User,
+)
 from accounts.models.user_queries import REMOTE_PREFIX
 from accounts.profiles import dump_fields
 from accounts.services.relations.blocks import begin_block, end_block
 from accounts.services.relations.domain_blocks import save_domains
 from accounts.services.relations.follows import accept, end_follow, end_request, follow
+from accounts.services.relations.moves import apply_slice
 from accounts.services.users import delete_user, update_profile
 from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import no_such
 from common.privacy import require_privacy_enabled
+from common.text.cutting import cut
 from grpc_services import permissions
 from grpc_services.clients.remote_people import RemoteProfile, make_placeholder
+from grpc_services.domain.constants import MAX_BIO_LENGTH
 from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox
 from messaging.events import UserUpdated
@@ -30,7 +43,9 @@ def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
         for former_owner in users.values():
             _update(former_owner, {"handle": make_placeholder(former_owner.id, former_owner.url)})
             save_domains(former_owner)
-        _update(user, profile._asdict() | {"handle": handle, "fields": dump_fields(profile.fields)})
+        columns = profile._asdict() | {"handle": handle, "fields": dump_fields(profile.fields)}
+        bio = cut(profile.bio, MAX_BIO_LENGTH)
+        _update(user, columns | {"bio": bio, "long_bio": "" if bio == profile.bio else profile.bio})
         save_domains(user)
 
 
@@ -111,6 +126,8 @@ def _end_relation(kind: str, user_id: int, target_id: int) -> None:
 def delete(*, user_id: int) -> None:
     if User.objects.filter(id=user_id).exists():
         _require_remote(user_id)
+        while apply_slice(user_id):  # its followers must not be lost if it has just moved
+            pass
         delete_user(user_id=user_id)
 
 
@@ -122,6 +139,7 @@ def delete_if_unrelated(*, user_id: int) -> bool:
             model.objects.filter(target_id=user_id)
             for model in (FollowRequest, Block, Mute, Note, ListMember)
         ),
+        Move.objects.filter(target_id=user_id).exclude(target_uri=""),
     )
     with atomic("accounts"):
         if user := User.objects.lock(user_id).get(user_id):

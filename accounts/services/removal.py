@@ -19,6 +19,7 @@ from accounts.models import (
     Grant,
     ListMember,
     Login,
+    Move,
     Mute,
     Note,
     Passkey,
@@ -55,6 +56,7 @@ UNCOUNTED_TABLES: list[tuple[type[Model], str, str]] = [
 ]
 DOMAIN_TABLES: list[tuple[type[Model], str, str]] = [
     (DomainBlock, "user_id", "id"),
+    (Move, "user_id", "user_id"),
     *((model, "user_id", "domain") for model in (PersonDomain, DomainChange)),
 ]
 

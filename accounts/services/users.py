@@ -66,6 +66,8 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
             if not is_unchanged(getattr(user, name), inputs[name])
         }
         check_profile(**cast(Profile, new_values))
+        if "bio" in new_values:
+            columns["long_bio"] = ""
         if "locked" in changed_names:
             if changes["locked"]:
                 require_privacy_enabled()

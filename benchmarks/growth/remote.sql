@@ -45,6 +45,9 @@ INSERT INTO federation_actor (id, uri, host, inbox, name, profile, fetched_at, n
   registered_domain, admitted_at)
 SELECT rid(n), uri_of(n), host_of(n), 'https://' || host_of(n) || '/inbox', name, '{}', now(), now(),
   name || '@' || domain, domain, at(rid(n)) FROM person;
+-- The newcomer may move to dora, however long the seeding takes.
+UPDATE federation_actor SET local_aliases = 'https://our.example/ap/users/' || uid(6)::text,
+  fetched_at = now() + interval '1 day' WHERE id = rid(1);
 ANALYZE federation_actor;
 INSERT INTO federation_actorkey (uri, actor_id, pem) SELECT uri || '#main-key', id, '$PEM' FROM federation_actor;
 INSERT INTO federation_host (name) SELECT DISTINCT host FROM federation_actor;

@@ -13,6 +13,7 @@ class Kind(models.TextChoices):
     UNDO_ANNOUNCE = "undo_announce"
     UPDATE_ACTOR = "update_actor"
     DELETE_ACTOR = "delete_actor"
+    MOVE = "move"
     ACCEPT = "accept"
     REJECT = "reject"
     BLOCK = "block"

@@ -29,6 +29,9 @@ class Actor(models.Model):
     profile = models.JSONField()
     # its own server has suspended it
     is_suspended = models.BooleanField(default=False)
+    # its `movedTo`, and the ids of our actors in its `alsoKnownAs`, separated by spaces
+    moved_to_uri = models.TextField(default="", db_default="")
+    local_aliases = models.TextField(default="", db_default="")
     # the avatar that its document names, and the one that was last downloaded
     avatar_url = models.TextField(default="")
     stored_avatar_url = models.TextField(default="")

@@ -21,6 +21,7 @@ _CONTEXT = [
         **{name: f"as:{name}" for name in ("Hashtag", "manuallyApprovesFollowers", "sensitive")},
         **{name: f"toot:{name}" for name in ("blurhash", "discoverable", "indexable", "suspended")},
         **{name: f"schema:{name}" for name in ("PropertyValue", "value")},
+        **{name: {"@id": f"as:{name}", "@type": "@id"} for name in ("alsoKnownAs", "movedTo")},
         "votersCount": "toot:votersCount",
         "featured": {"@id": "toot:featured", "@type": "@id"},
         "focalPoint": {"@id": "toot:focalPoint", "@container": "@list"},

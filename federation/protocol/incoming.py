@@ -29,6 +29,7 @@ _TYPES = (
     "Accept",
     "Reject",
     "Flag",
+    "Move",
     quotes.REQUEST,
 )
 # The following types are ours. `Update` and `Delete` concern the actor itself.
@@ -61,6 +62,7 @@ class Activity(NamedTuple):
     tweet_ids: Sequence[int] = ()
     comment: str = ""
     choices: Sequence[str] = ()  # the names of the options in a vote
+    new_actor_uri: str = ""  # the target of a `Move`
 
 
 def read_activity(document: Json) -> Activity:
@@ -85,6 +87,8 @@ def read_activity(document: Json) -> Activity:
             return _add_stamp(document, Activity(ACCEPT_QUOTE, actor_uri, target_id=quote_id))
         case "Accept" | "Reject":
             return _read_response(get_object(document, "object"), type, actor_uri)
+        case "Move":
+            return _read_move(document, actor_uri)
         case "Flag":
             return _read_flag(document, Activity(type, actor_uri, uri))
     if not uri:
@@ -169,6 +173,14 @@ def _read_response(follow: Json, type: str, actor_uri: str) -> Activity:
     if not get_type(follow, ["Follow"]) or get_uri(follow, "object") != actor_uri:
         raise Dropped("unknown_object")
     return _add_user(get_uri(follow, "actor"), Activity(type, actor_uri))
+
+
+def _read_move(document: Json, actor_uri: str) -> Activity:
+    if get_uri(document, "object") != actor_uri:
+        raise Dropped("wrong_origin")
+    if (target_uri := get_uri(document, "target")) in ("", actor_uri):
+        raise Dropped("malformed")
+    return Activity("Move", actor_uri, new_actor_uri=target_uri)
 
 
 def _read_flag(document: Json, flag: Activity) -> Activity:

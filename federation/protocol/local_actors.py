@@ -10,6 +10,9 @@ from federation.protocol import notes, uris
 from grpc_services.clients.sharing import LocalProfile
 from hydration.shapes import Json
 
+# The follow buttons of other servers send our members to this link's template.
+_SUBSCRIBE_RELATION = "http://ostatus.org/schema/1.0/subscribe"
+
 
 def serialize_site(*, name: str, icon_path: str, pem: str) -> Json:
     return _serialize_actor(SITE_ID, uris.SITE_ACTOR_NAME, pem) | {
@@ -31,6 +34,7 @@ def serialize_user(profile: LocalProfile, pem: str) -> Json:
     if not permissions.share_profile.allows(profile):
         return actor | {"suspended": profile.is_suspended and profile.is_sharing}
     extras = (("Website", user.website), ("Location", user.location))
+    moving = {"alsoKnownAs": [*profile.alias_uris], "movedTo": profile.moved_to_uri}
     images = {"icon": user.avatar_url, "image": user.header_url}
     return actor | {
         "type": "Service" if user.bot else "Person",
@@ -46,6 +50,7 @@ def serialize_user(profile: LocalProfile, pem: str) -> Json:
             if value
         ],
         **{name: notes.serialize_image(path) for name, path in images.items() if path},
+        **{name: value for name, value in moving.items() if value},
     }
 
 
@@ -80,5 +85,6 @@ def serialize_webfinger(user_id: int, username: str) -> Json:
         "links": [
             {"rel": "http://webfinger.net/rel/profile-page", "type": "text/html", "href": page},
             {"rel": "self", "type": MEDIA_TYPE, "href": uri},
+            {"rel": _SUBSCRIBE_RELATION, "template": f"{site}/authorize_interaction?uri={{uri}}"},
         ],
     }

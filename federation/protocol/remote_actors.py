@@ -29,6 +29,7 @@ ACTOR_TYPES = ("Person", "Service", "Application", "Group", "Organization")
 _MAX_PEM_LENGTH = 2000
 _MAX_KEYS = 10
 _MAX_NAME_LENGTH = 255  # a server's own actor is often named after its host
+_MAX_NAME_WITH_CODES_LENGTH = 4000
 
 
 class ActorDocument(NamedTuple):
@@ -41,6 +42,8 @@ class ActorDocument(NamedTuple):
     profile: RemoteProfile
     avatar_url: str
     is_suspended: bool
+    alias_uris: list[str]  # the actors that may move their followers to it
+    moved_to_uri: str
     pems: dict[str, str]  # by the key's id; empty for a key that the document only links to
 
 
@@ -61,6 +64,8 @@ def read_actor(document: Json) -> ActorDocument:
         profile=_read_profile(document, uri, is_bot=type in ("Service", "Application")),
         avatar_url=get_uri(get_object(document, "icon"), "url") or get_uri(document, "icon"),
         is_suspended=get_flag(document, "suspended"),
+        alias_uris=[get_text(alias, "id") for alias in list_objects(document, "alsoKnownAs")],
+        moved_to_uri=get_uri(document, "movedTo"),
         pems={
             key_uri: read_pem(key)
             for key in list_objects(document, "publicKey")[:_MAX_KEYS]
@@ -96,12 +101,21 @@ def _read_profile(document: Json, uri: str, *, is_bot: bool) -> RemoteProfile:
     lines = map(to_line, from_short_html(get_prose(document, "summary")).splitlines())
     return RemoteProfile(
         url=uris.find_url(url if uris.host_of(url) == uris.host_of(uri) else uri) or uri,
-        display_name=as_line(get_prose(document, "name"), constants.MAX_DISPLAY_NAME_LENGTH),
-        bio=cut("\n".join(lines).strip(), constants.MAX_BIO_LENGTH),
+        display_name=_read_display_name(document),
+        bio=cut("\n".join(lines).strip(), constants.MAX_REMOTE_BIO_LENGTH),
         fields=tuple(islice(_read_fields(document), constants.MAX_PROFILE_FIELDS)),
         locked=get_flag(document, "manuallyApprovesFollowers"),
         bot=is_bot,
     )
+
+
+def _read_display_name(document: Json) -> str:
+    """Leaves out the codes of custom emojis, whose pictures the site does not show."""
+    name = get_prose(document, "name")[:_MAX_NAME_WITH_CODES_LENGTH]
+    for tag in list_objects(document, "tag"):
+        if get_type(tag, ["Emoji"]) and (code := get_text(tag, "name").strip(":")):
+            name = name.replace(f":{code}:", " ")
+    return as_line(name, constants.MAX_DISPLAY_NAME_LENGTH)
 
 
 def _read_fields(document: Json) -> Iterator[ProfileField]:

@@ -21,7 +21,18 @@ class LookupResult:
     failure: str = ""  # a sentence for the user
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RemoteActor:
+    id: int
+    uri: str
+    local_aliases: tuple[str, ...]  # the ids of our actors that it names as its old accounts
+    has_moved: bool
+    is_fresh: bool  # its document was read within ten minutes
+    is_reachable: bool  # its host is not barred, and has not suspended it
+
+
 LOOKUP_RESULT = Mapper(LookupResult, pb.LookupResultStruct)
+ACTOR = Mapper(RemoteActor, pb.RemoteActorStruct)
 
 
 def look_up_for_import(queries: Sequence[str], *, user_id: int) -> list[LookupResult]:
@@ -50,6 +61,13 @@ def find_undeliverable(user_ids: Collection[int]) -> set[int]:
         SERVICE,
     )
     return {int(id) for response in responses for id in response.user_ids}
+
+
+def get_actors(user_ids: Collection[int]) -> dict[int, RemoteActor]:
+    responses = call_batches(
+        stub().GetActors, lambda ids: pb.GetActorsReq(user_ids=map(str, ids)), user_ids, SERVICE
+    )
+    return {int(row.id): ACTOR.from_proto(row) for response in responses for row in response.actors}
 
 
 @cache

@@ -72,6 +72,19 @@ def set_relation(
     call(accounts.stub().SetRemoteRelation, request, accounts.SERVICE)
 
 
+def move(*, user_id: int, target_id: int) -> None:
+    """Raises `Conflict` if the person has recently moved to another target."""
+    request = user_service_pb2.MoveRemoteUserReq(user_id=str(user_id), target_id=str(target_id))
+    call(accounts.stub().MoveRemoteUser, request, accounts.SERVICE)
+
+
+def set_move_notice(*, user_id: int, target_id: int | None) -> None:
+    request = user_service_pb2.MoveRemoteUserReq(
+        user_id=str(user_id), target_id=str(target_id or ""), is_notice_only=True
+    )
+    call(accounts.stub().MoveRemoteUser, request, accounts.SERVICE)
+
+
 def set_reaction(
     kind: tweets.ReactionKind, *, user_id: int, tweet_id: int, is_undone: bool = False
 ) -> None:

@@ -23,6 +23,8 @@ class LocalProfile:
     federates_from: int  # the gRPC field; read it through `is_sharing` and `sharing_start_id`
     is_suspended: bool
     is_discoverable: bool
+    alias_uris: tuple[str, ...] = ()  # the remote actors that may move their followers to the user
+    moved_to_uri: str = ""
 
     @property
     def is_sharing(self) -> bool:

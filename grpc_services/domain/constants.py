@@ -11,6 +11,7 @@ from typing import Any, Final, Literal, get_args
 USERNAME_PATTERN = r"[A-Za-z0-9_.-]{1,30}"
 MAX_LISTS = 50  # per user
 MAX_DISPLAY_NAME_LENGTH, MAX_BIO_LENGTH = 50, 160
+MAX_REMOTE_BIO_LENGTH = 500
 MAX_PROFILE_FIELDS = 4
 # The maximum lengths of a custom field's name and value, in characters.
 MAX_FIELD_NAME_LENGTH, MAX_FIELD_VALUE_LENGTH = 50, 200

@@ -24,7 +24,7 @@ _sym_db = _symbol_database.Default()
 
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n0grpc_services/generated/federation_service.proto\x12\x12\x66\x65\x64\x65ration_service\"6\n\x12LookUpForImportReq\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x0f\n\x07queries\x18\x02 \x03(\t\"V\n\x12LookupResultStruct\x12\r\n\x05query\x18\x01 \x01(\t\x12\x0e\n\x06handle\x18\x02 \x01(\t\x12\x10\n\x08tweet_id\x18\x03 \x01(\t\x12\x0f\n\x07\x66\x61ilure\x18\x04 \x01(\t\"M\n\x12LookUpForImportRes\x12\x37\n\x07results\x18\x01 \x03(\x0b\x32&.federation_service.LookupResultStruct\"\x0f\n\rGetBacklogReq\"$\n\rGetBacklogRes\x12\x13\n\x0bhas_backlog\x18\x01 \x01(\x08\"(\n\x14\x46indUndeliverableReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"(\n\x14\x46indUndeliverableRes\x12\x10\n\x08user_ids\x18\x01 \x03(\t2\xbb\x02\n\nFederation\x12\x66\n\x0fLookUpForImport\x12&.federation_service.LookUpForImportReq\x1a&.federation_service.LookUpForImportRes\"\x03\x90\x02\x02\x12W\n\nGetBacklog\x12!.federation_service.GetBacklogReq\x1a!.federation_service.GetBacklogRes\"\x03\x90\x02\x01\x12l\n\x11\x46indUndeliverable\x12(.federation_service.FindUndeliverableReq\x1a(.federation_service.FindUndeliverableRes\"\x03\x90\x02\x01\x62\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n0grpc_services/generated/federation_service.proto\x12\x12\x66\x65\x64\x65ration_service\"6\n\x12LookUpForImportReq\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x0f\n\x07queries\x18\x02 \x03(\t\"V\n\x12LookupResultStruct\x12\r\n\x05query\x18\x01 \x01(\t\x12\x0e\n\x06handle\x18\x02 \x01(\t\x12\x10\n\x08tweet_id\x18\x03 \x01(\t\x12\x0f\n\x07\x66\x61ilure\x18\x04 \x01(\t\"M\n\x12LookUpForImportRes\x12\x37\n\x07results\x18\x01 \x03(\x0b\x32&.federation_service.LookupResultStruct\"\x0f\n\rGetBacklogReq\"$\n\rGetBacklogRes\x12\x13\n\x0bhas_backlog\x18\x01 \x01(\x08\"(\n\x14\x46indUndeliverableReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"(\n\x14\x46indUndeliverableRes\x12\x10\n\x08user_ids\x18\x01 \x03(\t\" \n\x0cGetActorsReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"~\n\x11RemoteActorStruct\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0b\n\x03uri\x18\x02 \x01(\t\x12\x15\n\rlocal_aliases\x18\x03 \x03(\t\x12\x11\n\thas_moved\x18\x04 \x01(\x08\x12\x10\n\x08is_fresh\x18\x05 \x01(\x08\x12\x14\n\x0cis_reachable\x18\x06 \x01(\x08\"E\n\x0cGetActorsRes\x12\x35\n\x06\x61\x63tors\x18\x01 \x03(\x0b\x32%.federation_service.RemoteActorStruct2\x91\x03\n\nFederation\x12\x66\n\x0fLookUpForImport\x12&.federation_service.LookUpForImportReq\x1a&.federation_service.LookUpForImportRes\"\x03\x90\x02\x02\x12W\n\nGetBacklog\x12!.federation_service.GetBacklogReq\x1a!.federation_service.GetBacklogRes\"\x03\x90\x02\x01\x12l\n\x11\x46indUndeliverable\x12(.federation_service.FindUndeliverableReq\x1a(.federation_service.FindUndeliverableRes\"\x03\x90\x02\x01\x12T\n\tGetActors\x12 .federation_service.GetActorsReq\x1a .federation_service.GetActorsRes\"\x03\x90\x02\x01\x62\x06proto3')
 
 _globals = globals()
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, _globals)
@@ -37,6 +37,8 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_FEDERATION'].methods_by_name['GetBacklog']._serialized_options = b'\220\002\001'
   _globals['_FEDERATION'].methods_by_name['FindUndeliverable']._loaded_options = None
   _globals['_FEDERATION'].methods_by_name['FindUndeliverable']._serialized_options = b'\220\002\001'
+  _globals['_FEDERATION'].methods_by_name['GetActors']._loaded_options = None
+  _globals['_FEDERATION'].methods_by_name['GetActors']._serialized_options = b'\220\002\001'
   _globals['_LOOKUPFORIMPORTREQ']._serialized_start=72
   _globals['_LOOKUPFORIMPORTREQ']._serialized_end=126
   _globals['_LOOKUPRESULTSTRUCT']._serialized_start=128
@@ -51,6 +53,12 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_FINDUNDELIVERABLEREQ']._serialized_end=390
   _globals['_FINDUNDELIVERABLERES']._serialized_start=392
   _globals['_FINDUNDELIVERABLERES']._serialized_end=432
-  _globals['_FEDERATION']._serialized_start=435
-  _globals['_FEDERATION']._serialized_end=750
+  _globals['_GETACTORSREQ']._serialized_start=434
+  _globals['_GETACTORSREQ']._serialized_end=466
+  _globals['_REMOTEACTORSTRUCT']._serialized_start=468
+  _globals['_REMOTEACTORSTRUCT']._serialized_end=594
+  _globals['_GETACTORSRES']._serialized_start=596
+  _globals['_GETACTORSRES']._serialized_end=665
+  _globals['_FEDERATION']._serialized_start=668
+  _globals['_FEDERATION']._serialized_end=1069
 # @@protoc_insertion_point(module_scope)

@@ -166,3 +166,78 @@ class FindUndeliverableRes(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___FindUndeliverableRes: _TypeAlias = FindUndeliverableRes  # noqa: Y015
+
+@_typing.final
+class GetActorsReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_IDS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def user_ids(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        user_ids: _abc.Iterable[_builtins.str] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["user_ids", b"user_ids"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetActorsReq: _TypeAlias = GetActorsReq  # noqa: Y015
+
+@_typing.final
+class RemoteActorStruct(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    ID_FIELD_NUMBER: _builtins.int
+    URI_FIELD_NUMBER: _builtins.int
+    LOCAL_ALIASES_FIELD_NUMBER: _builtins.int
+    HAS_MOVED_FIELD_NUMBER: _builtins.int
+    IS_FRESH_FIELD_NUMBER: _builtins.int
+    IS_REACHABLE_FIELD_NUMBER: _builtins.int
+    id: _builtins.str
+    uri: _builtins.str
+    has_moved: _builtins.bool
+    is_fresh: _builtins.bool
+    is_reachable: _builtins.bool
+    @_builtins.property
+    def local_aliases(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]: ...
+    def __init__(
+        self,
+        *,
+        id: _builtins.str = ...,
+        uri: _builtins.str = ...,
+        local_aliases: _abc.Iterable[_builtins.str] | None = ...,
+        has_moved: _builtins.bool = ...,
+        is_fresh: _builtins.bool = ...,
+        is_reachable: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["has_moved", b"has_moved", "id", b"id", "is_fresh", b"is_fresh", "is_reachable", b"is_reachable", "local_aliases", b"local_aliases", "uri", b"uri"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___RemoteActorStruct: _TypeAlias = RemoteActorStruct  # noqa: Y015
+
+@_typing.final
+class GetActorsRes(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    ACTORS_FIELD_NUMBER: _builtins.int
+    @_builtins.property
+    def actors(self) -> _containers.RepeatedCompositeFieldContainer[Global___RemoteActorStruct]: ...
+    def __init__(
+        self,
+        *,
+        actors: _abc.Iterable[Global___RemoteActorStruct] | None = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["actors", b"actors"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___GetActorsRes: _TypeAlias = GetActorsRes  # noqa: Y015

@@ -50,6 +50,11 @@ class FederationStub:
                 request_serializer=grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableRes.FromString,
                 _registered_method=True)
+        self.GetActors = channel.unary_unary(
+                '/federation_service.Federation/GetActors',
+                request_serializer=grpc__services_dot_generated_dot_federation__service__pb2.GetActorsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.GetActorsRes.FromString,
+                _registered_method=True)
 
 
 class FederationServicer:
@@ -79,6 +84,13 @@ class FederationServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetActors(self, request, context):
+        """Returns what the stored documents of remote people say about moving; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
 
 def add_FederationServicer_to_server(servicer, server):
     rpc_method_handlers = {
@@ -96,6 +108,11 @@ def add_FederationServicer_to_server(servicer, server):
                     servicer.FindUndeliverable,
                     request_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableRes.SerializeToString,
+            ),
+            'GetActors': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetActors,
+                    request_deserializer=grpc__services_dot_generated_dot_federation__service__pb2.GetActorsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_federation__service__pb2.GetActorsRes.SerializeToString,
             ),
     }
     generic_handler = grpc.method_handlers_generic_handler(
@@ -180,6 +197,33 @@ class Federation:
             '/federation_service.Federation/FindUndeliverable',
             grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableReq.SerializeToString,
             grpc__services_dot_generated_dot_federation__service__pb2.FindUndeliverableRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetActors(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/federation_service.Federation/GetActors',
+            grpc__services_dot_generated_dot_federation__service__pb2.GetActorsReq.SerializeToString,
+            grpc__services_dot_generated_dot_federation__service__pb2.GetActorsRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -43,6 +43,8 @@ class FederationStub:
     """Returns the remote people to whom the rules for hosts let the site send nothing; 1,000 ids at
     most.
     """
+    GetActors: _grpc.UnaryUnaryMultiCallable[_federation_service_pb2.GetActorsReq, _federation_service_pb2.GetActorsRes]
+    """Returns what the stored documents of remote people say about moving; 1,000 ids at most."""
 
 @_typing.type_check_only
 class FederationAsyncStub(FederationStub):
@@ -59,6 +61,8 @@ class FederationAsyncStub(FederationStub):
     """Returns the remote people to whom the rules for hosts let the site send nothing; 1,000 ids at
     most.
     """
+    GetActors: _aio.UnaryUnaryMultiCallable[_federation_service_pb2.GetActorsReq, _federation_service_pb2.GetActorsRes]  # type: ignore[assignment]
+    """Returns what the stored documents of remote people say about moving; 1,000 ids at most."""
 
 class FederationServicer(metaclass=_abc_1.ABCMeta):
     """Finds people and posts on other servers. Ids are decimal strings."""
@@ -90,5 +94,13 @@ class FederationServicer(metaclass=_abc_1.ABCMeta):
         """Returns the remote people to whom the rules for hosts let the site send nothing; 1,000 ids at
         most.
         """
+
+    @_abc_1.abstractmethod
+    def GetActors(
+        self,
+        request: _federation_service_pb2.GetActorsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_federation_service_pb2.GetActorsRes, _abc.Awaitable[_federation_service_pb2.GetActorsRes]]:
+        """Returns what the stored documents of remote people say about moving; 1,000 ids at most."""
 
 def add_FederationServicer_to_server(servicer: FederationServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

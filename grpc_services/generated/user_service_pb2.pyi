@@ -45,6 +45,7 @@ class UserStruct(_message.Message):
     QUOTE_POLICY_FIELD_NUMBER: _builtins.int
     RENAMED_AT_MS_FIELD_NUMBER: _builtins.int
     LEFT_AT_MS_FIELD_NUMBER: _builtins.int
+    MOVED_TO_ID_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     username: _builtins.str
     display_name: _builtins.str
@@ -77,6 +78,8 @@ class UserStruct(_message.Message):
     """set for 30 days after a change of the username"""
     left_at_ms: _builtins.int
     """set while the user is marked as left"""
+    moved_to_id: _builtins.str
+    """the account to which the user has moved, if any"""
     @_builtins.property
     def fields(self) -> _containers.RepeatedCompositeFieldContainer[Global___ProfileFieldStruct]: ...
     def __init__(
@@ -105,10 +108,11 @@ class UserStruct(_message.Message):
         quote_policy: _builtins.str | None = ...,
         renamed_at_ms: _builtins.int = ...,
         left_at_ms: _builtins.int = ...,
+        moved_to_id: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "left_at_ms", b"left_at_ms", "limited", b"limited", "location", b"location", "locked", b"locked", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "quote_policy", b"quote_policy", "renamed_at_ms", b"renamed_at_ms", "reply_policy", b"reply_policy", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "left_at_ms", b"left_at_ms", "limited", b"limited", "location", b"location", "locked", b"locked", "moved_to_id", b"moved_to_id", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "quote_policy", b"quote_policy", "renamed_at_ms", b"renamed_at_ms", "reply_policy", b"reply_policy", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__quote_policy: _TypeAlias = _typing.Literal["quote_policy"]  # noqa: Y015
     _WhichOneofArgType__quote_policy: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy"]  # noqa: Y015
@@ -1908,12 +1912,19 @@ class LocalProfileStruct(_message.Message):
     FEDERATES_FROM_FIELD_NUMBER: _builtins.int
     IS_SUSPENDED_FIELD_NUMBER: _builtins.int
     IS_DISCOVERABLE_FIELD_NUMBER: _builtins.int
+    ALIAS_URIS_FIELD_NUMBER: _builtins.int
+    MOVED_TO_URI_FIELD_NUMBER: _builtins.int
     federates_from: _builtins.int
     """only tweets with a greater id may leave the site; 0 means none"""
     is_suspended: _builtins.bool
     is_discoverable: _builtins.bool
+    moved_to_uri: _builtins.str
     @_builtins.property
     def user(self) -> Global___UserStruct: ...
+    @_builtins.property
+    def alias_uris(self) -> _containers.RepeatedScalarFieldContainer[_builtins.str]:
+        """The ids, on other servers, of the user's old accounts and of the one to which the user has moved."""
+
     def __init__(
         self,
         *,
@@ -1921,10 +1932,12 @@ class LocalProfileStruct(_message.Message):
         federates_from: _builtins.int = ...,
         is_suspended: _builtins.bool = ...,
         is_discoverable: _builtins.bool = ...,
+        alias_uris: _abc.Iterable[_builtins.str] | None = ...,
+        moved_to_uri: _builtins.str = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["user", b"user"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["federates_from", b"federates_from", "is_discoverable", b"is_discoverable", "is_suspended", b"is_suspended", "user", b"user"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["alias_uris", b"alias_uris", "federates_from", b"federates_from", "is_discoverable", b"is_discoverable", "is_suspended", b"is_suspended", "moved_to_uri", b"moved_to_uri", "user", b"user"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
@@ -2042,6 +2055,32 @@ class SetRemoteRelationReq(_message.Message):
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
 Global___SetRemoteRelationReq: _TypeAlias = SetRemoteRelationReq  # noqa: Y015
+
+@_typing.final
+class MoveRemoteUserReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    TARGET_ID_FIELD_NUMBER: _builtins.int
+    IS_NOTICE_ONLY_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    target_id: _builtins.str
+    is_notice_only: _builtins.bool
+    """only sets the profile's notice; an empty target removes it"""
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        target_id: _builtins.str = ...,
+        is_notice_only: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["is_notice_only", b"is_notice_only", "target_id", b"target_id", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___MoveRemoteUserReq: _TypeAlias = MoveRemoteUserReq  # noqa: Y015
 
 @_typing.final
 class DeleteRemoteUserReq(_message.Message):

@@ -232,6 +232,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
                 _registered_method=True)
+        self.MoveRemoteUser = channel.unary_unary(
+                '/user_service.User/MoveRemoteUser',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.MoveRemoteUserReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
+                _registered_method=True)
         self.PruneRemoteUser = channel.unary_unary(
                 '/user_service.User/PruneRemoteUser',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.SerializeToString,
@@ -520,6 +525,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def MoveRemoteUser(self, request, context):
+        """Moves the relations of a remote person to the target. The caller has verified that both agree.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def PruneRemoteUser(self, request, context):
         """Deletes the person, unless they are suspended or have any relation to a user.
         """
@@ -723,6 +735,11 @@ def add_UserServicer_to_server(servicer, server):
             'DeleteRemoteUser': grpc.unary_unary_rpc_method_handler(
                     servicer.DeleteRemoteUser,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.SerializeToString,
+            ),
+            'MoveRemoteUser': grpc.unary_unary_rpc_method_handler(
+                    servicer.MoveRemoteUser,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.MoveRemoteUserReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.SerializeToString,
             ),
             'PruneRemoteUser': grpc.unary_unary_rpc_method_handler(
@@ -1785,6 +1802,33 @@ class User:
             target,
             '/user_service.User/DeleteRemoteUser',
             grpc__services_dot_generated_dot_user__service__pb2.DeleteRemoteUserReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def MoveRemoteUser(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/MoveRemoteUser',
+            grpc__services_dot_generated_dot_user__service__pb2.MoveRemoteUserReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.RemoteUserRes.FromString,
             options,
             channel_credentials,

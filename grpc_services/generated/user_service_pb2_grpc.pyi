@@ -125,6 +125,8 @@ class UserStub:
     SetRemoteAvatar: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteAvatarReq, _user_service_pb2.RemoteUserRes]
     SetRemoteRelation: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteRelationReq, _user_service_pb2.RemoteUserRes]
     DeleteRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.RemoteUserRes]
+    MoveRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.MoveRemoteUserReq, _user_service_pb2.RemoteUserRes]
+    """Moves the relations of a remote person to the target. The caller has verified that both agree."""
     PruneRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.PruneRemoteUserRes]
     """Deletes the person, unless they are suspended or have any relation to a user."""
 
@@ -224,6 +226,8 @@ class UserAsyncStub(UserStub):
     SetRemoteAvatar: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteAvatarReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
     SetRemoteRelation: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteRelationReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
     DeleteRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
+    MoveRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.MoveRemoteUserReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
+    """Moves the relations of a remote person to the target. The caller has verified that both agree."""
     PruneRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.PruneRemoteUserRes]  # type: ignore[assignment]
     """Deletes the person, unless they are suspended or have any relation to a user."""
 
@@ -554,6 +558,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         request: _user_service_pb2.DeleteRemoteUserReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]: ...
+
+    @_abc_1.abstractmethod
+    def MoveRemoteUser(
+        self,
+        request: _user_service_pb2.MoveRemoteUserReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]:
+        """Moves the relations of a remote person to the target. The caller has verified that both agree."""
 
     @_abc_1.abstractmethod
     def PruneRemoteUser(

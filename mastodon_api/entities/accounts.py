@@ -1,6 +1,6 @@
 """Accounts and relationships."""
 
-from typing import Literal, TypeAlias, TypedDict
+from typing import Literal, NotRequired, TypeAlias, TypedDict
 
 from django.conf import settings
 
@@ -30,7 +30,7 @@ class Field(TypedDict):
     verified_at: None
 
 
-class Account(TypedDict):
+class BareAccount(TypedDict):
     id: str
     username: str
     acct: str
@@ -57,6 +57,10 @@ class Account(TypedDict):
     emojis: EmptyList
     roles: EmptyList
     fields: list[Field]
+
+
+class Account(BareAccount):
+    moved: NotRequired[BareAccount]
 
 
 class MutedAccount(Account):

@@ -9,9 +9,10 @@ from common.http.query_flags import QUERY_TRUE
 from grpc_services.domain.constants import MAX_LISTS
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.accounts import Account, serialize_account
+from mastodon_api.entities.accounts import Account
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import read_accounts
+from mastodon_api.presentation import serialize_accounts
 from mastodon_api.streams import list_all_members
 from mastodon_api.views.people import look_up_profiles
 
@@ -63,7 +64,7 @@ def delete(call: Call, id: str) -> None:
 def list_members(call: Call, id: str) -> list[Account]:
     if call.params.number("limit") != 0:
         return read_accounts(call, accounts.list_members, list_id=id)
-    return [serialize_account(user, call.site) for user in list_all_members(id)]
+    return serialize_accounts(list_all_members(id), call.site)
 
 
 @endpoint("POST /api/v1/lists/<id:id>/accounts", scope="write:lists")

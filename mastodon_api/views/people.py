@@ -10,6 +10,7 @@ from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.names import find_username, require_account_id
 from mastodon_api.paging import OTHER_PAGE_SIZES, read_accounts, read_limit
+from mastodon_api.presentation import serialize_accounts
 from operations.json_types import User
 
 
@@ -21,7 +22,7 @@ class Suggestion(TypedDict):
 
 @endpoint("GET /api/v1/accounts/<id:id>", scope="read:accounts")
 def get(call: Call, id: str) -> Account:
-    return serialize_account(accounts.get_user(require_account_id(id))["user"], call.site)
+    return serialize_accounts([accounts.get_user(require_account_id(id))["user"]], call.site)[0]
 
 
 @endpoint("GET /api/v1/accounts/lookup", scope="read:accounts")
@@ -29,12 +30,12 @@ def look_up(call: Call) -> Account:
     handle = call.params.required("acct").strip()
     if (name := federation.find_remote_query(handle) or find_username(handle, call.site)) is None:
         raise no_such("user")
-    return serialize_account(accounts.get_user(name)["user"], call.site)
+    return serialize_accounts([accounts.get_user(name)["user"]], call.site)[0]
 
 
 @endpoint("GET /api/v1/accounts", scope="read:accounts")
 def get_several(call: Call) -> list[Account]:
-    return [serialize_account(user, call.site) for user in look_up_profiles(call, "id")]
+    return serialize_accounts(look_up_profiles(call, "id"), call.site)
 
 
 @endpoint("GET /api/v1/accounts/<id:id>/followers", scope="read:accounts")

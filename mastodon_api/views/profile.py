@@ -20,6 +20,7 @@ from mastodon_api.entities.accounts import (
 )
 from mastodon_api.names import OUR_QUOTE_POLICIES, QUOTE_POLICIES
 from mastodon_api.params import Params, without_none
+from mastodon_api.presentation import add_moved
 from mastodon_api.views.media import store
 from operations.json_types import Upload
 
@@ -156,6 +157,8 @@ def _read_fields(params: Params) -> list[Json] | None:
 
 def _get_own_account(call: Call) -> CredentialAccount:
     response = accounts.get_account_with_preferences()
-    return serialize_own_account(
+    account = serialize_own_account(
         response["user"], response["preferences"], response["num_requests"], call.site
     )
+    add_moved([response["user"]], [account], call.site)
+    return account

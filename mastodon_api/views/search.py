@@ -17,11 +17,11 @@ from common.tokens import scopes
 from federation import operations as federation
 from grpc_services.domain.constants import PUBLIC, UNLISTED
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.accounts import Account, serialize_account
+from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.statuses import Status
 from mastodon_api.names import find_username, is_own_url, require_account_id
 from mastodon_api.paging import OTHER_PAGE_SIZES, STATUS_PAGE_SIZES, PageSizes, read_limit
-from mastodon_api.presentation import get_tweet, serialize_tweets
+from mastodon_api.presentation import get_tweet, serialize_accounts, serialize_tweets
 from mastodon_api.views.tags import Tag, serialize_tags
 from operations.json_types import Tweet, User
 from search import operations as search
@@ -54,7 +54,7 @@ def find(call: Call) -> Results:
         people, posts = _find_remote(call, query)
         window = _read_window(call, STATUS_PAGE_SIZES)
         if type in (None, "accounts"):
-            results["accounts"] = [serialize_account(user, call.site) for user in people[window]]
+            results["accounts"] = serialize_accounts(people[window], call.site)
         if type in (None, "statuses"):
             results["statuses"] = serialize_tweets(call, posts[window])
         return results
@@ -84,7 +84,7 @@ def _read_window(call: Call, limits: PageSizes) -> slice:
 def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
     if query := federation.find_remote_query(text):
         people, _ = _find_remote(call, query)
-        return [serialize_account(user, call.site) for user in people[_read_window(call, limits)]]
+        return serialize_accounts(people[_read_window(call, limits)], call.site)
     if (profile := parse_profile_url(text)) and is_own_host(profile.host, call.site):
         text = f"@{profile.username}"
     elif _URL_PATTERN.fullmatch(text):
@@ -110,7 +110,7 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
             named_user = accounts.get_user(name)["user"]
             users = [named_user, *(user for user in users if user["id"] != named_user["id"])]
     users.sort(key=lambda user: user["username"].lower() != words.lower())
-    return [serialize_account(user, call.site) for user in users[window]]
+    return serialize_accounts(users[window], call.site)
 
 
 def _find_remote(call: Call, query: str) -> tuple[list[User], list[Tweet]]:

@@ -77,6 +77,7 @@ from messaging.events.users import (
     UserDeleted,
     UserFollowed,
     UserLimited,
+    UserMoved,
     UserMuted,
     UserRegistered,
     UserRestored,

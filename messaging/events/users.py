@@ -30,6 +30,15 @@ class UserSuspended(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class UserMoved(Event):
+    """A local user moved to an account on another server."""
+
+    routing_key = "user.moved"
+    id: int  # of the move
+    user_id: int
+
+
+@dataclass(frozen=True, kw_only=True)
 class UserRestored(Event):
     routing_key = "user.restored"
     id: int

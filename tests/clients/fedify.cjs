@@ -40,6 +40,7 @@ const keyPairs = Promise.all(["RSASSA-PKCS1-v1_5", "Ed25519"].map(fedify.generat
 const objects = new Map(); // the notes, and the sent and received activities
 const notes = new Map();
 const inbox = [];
+const moving = new Map(); // a person's `alias` and `successor`, by name
 
 federation
   .setActorDispatcher("/users/{identifier}", async (context, name) => {
@@ -54,6 +55,7 @@ federation
       endpoints: new vocab.Endpoints({ sharedInbox: context.getInboxUri() }),
       publicKey: keys[0].cryptographicKey,
       assertionMethods: keys.map((key) => key.multikey),
+      ...moving.get(name),
     });
   })
   .setKeyPairsDispatcher(() => keyPairs)
@@ -101,13 +103,14 @@ const commands = {
     return id;
   },
 
-  async send(context, { sender, recipient, type, object, content }) {
+  async send(context, { sender, recipient, type, object, content, target }) {
     const embed = (uri) => (type === "Delete" ? new vocab.Tombstone({ id: new URL(uri) }) : objects.get(uri));
     const activity = new vocab[type]({
       id: new URL(`/activities/${randomUUID()}`, context.origin),
       actor: context.getActorUri(sender),
       objects: [object].flat().map((uri) => embed(uri) ?? new URL(uri)),
       content,
+      target: target && new URL(target),
       to: type === "Announce" ? vocab.PUBLIC_COLLECTION : new URL(recipient),
     });
     objects.set(activity.id.href, activity);
@@ -120,6 +123,10 @@ const commands = {
     const question = await vocab.Question.fromJsonLd(document);
     objects.set(id, question.clone({ attribution: context.getActorUri("dora"), voters }));
     return id;
+  },
+  set_moving(_, { name, alias, successor }) {
+    moving.set(name, { alias: alias && new URL(alias), successor: successor && new URL(successor) });
+    return null;
   },
 
   // After any 404, Fedify tries its other format of signatures, and keeps that for the host.

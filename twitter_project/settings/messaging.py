@@ -97,6 +97,7 @@ if FEDERATION != "off":
     PERIODIC["tweets"].append("tweets.services.remote_pruning.prune_remote_posts")
     PERIODIC["media"] = ["media.services.evicting.evict_oldest"]
     PERIODIC["accounts"].append("accounts.services.apply_domain_changes")
+    PERIODIC["accounts"].append("accounts.services.relations.moves.apply_moves")
 if MEMBERS_ONLY:
     WORKERS["notifications.broadcasts"] = "notifications.handlers.BROADCASTS"
     PERIODIC["accounts"].append("accounts.services.broadcasts.send_broadcasts")

@@ -9,7 +9,7 @@ from django.conf import settings
 from django.db.models import F
 from django.utils import timezone
 
-from accounts import permissions
+from accounts import permissions, selectors
 from accounts.models import Follow, FollowRequest, User
 from accounts.services.relations.pairs import locked_pair
 from common.database.transactions import atomic, with_new_id
@@ -53,6 +53,9 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
         if pair.relation.following:
             return Follow.objects.get(follower_id=follower_id, following_id=following_id)
         permissions.follow_anew.check(pair.target)
+        if pair.target.moved_to_id:
+            successor = selectors.find_user(pair.target.moved_to_id)
+            permissions.follow_unmoved.check(new_name=successor.username if successor else "")
         if pair.relation.requested:
             if needs_approval:
                 return None
@@ -64,7 +67,7 @@ def _follow(id: int, follower_id: int, following_id: int) -> Follow | None:
             num_following=pair.user.num_following + num_requests, limit=settings.MAX_FOLLOWING
         )
         if not needs_approval:
-            return _create_follows(id, [Follow(follower_id=follower_id)], following_id)[0]
+            return create_follows(id, [Follow(follower_id=follower_id)], following_id)[0]
         FollowRequest(id=id, user_id=follower_id, target_id=following_id).save(force_insert=True)
         outbox.publish(
             FollowRequested(follower_id=follower_id, following_id=following_id, at=timezone.now()),
@@ -96,15 +99,15 @@ def accept(id: int, follower_ids: Sequence[int], following_id: int) -> list[Foll
         for follower_id in follower_ids
     ]
     outbox.publish(*events, service="accounts")
-    return _create_follows(id, follows, following_id)
+    return create_follows(id, follows, following_id)
 
 
-def _create_follows(first_id: int, follows: list[Follow], following_id: int) -> list[Follow]:
+def create_follows(first_id: int, follows: list[Follow], following_id: int) -> list[Follow]:
     """Completes and saves follows that have only their follower and their choices."""
     for follow, id in zip(follows, [first_id, *new_ids(len(follows) - 1)], strict=True):
         follow.id, follow.following_id, follow.created_at = id, following_id, created_at(id)
     Follow.objects.bulk_create(follows)
-    _update_counters([follow.follower_id for follow in follows], following_id, 1)
+    update_counters([follow.follower_id for follow in follows], following_id, 1)
     outbox.publish(*map(user_followed, follows), service="accounts")
     return follows
 
@@ -159,7 +162,7 @@ def end_follow(follower_id: int, following_id: int) -> bool:
     rows = Follow.objects.filter(follower_id=follower_id, following_id=following_id)
     if not rows.delete()[0]:
         return False
-    _update_counters([follower_id], following_id, -1)
+    update_counters([follower_id], following_id, -1)
     outbox.publish(
         UserUnfollowed(follower_id=follower_id, following_id=following_id, at=timezone.now()),
         service="accounts",
@@ -178,7 +181,7 @@ def end_request(follower_id: int, following_id: int) -> bool:
     return True
 
 
-def _update_counters(follower_ids: Sequence[int], following_id: int, change: int) -> None:
+def update_counters(follower_ids: Sequence[int], following_id: int, change: int) -> None:
     User.objects.filter(id__in=follower_ids).update(
         num_following=F("num_following") + change, follows_version=F("follows_version") + 1
     )

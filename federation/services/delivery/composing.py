@@ -11,7 +11,7 @@ from federation.protocol import activities, local_actors
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.services import keys
-from federation.services.delivery import quotes, votes
+from federation.services.delivery import moves, quotes, votes
 from grpc_services.clients import moderation, remote_tweets, sharing
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
@@ -20,7 +20,8 @@ from hydration.shapes import Json
 log = logging.getLogger(__name__)
 
 _ENTRY_KINDS = (Kind.CREATE, Kind.UPDATE, Kind.ANNOUNCE, Kind.QUOTE_REQUEST)
-_CONSENT_KINDS = (Kind.LIKE, Kind.FOLLOW, Kind.VOTE)  # skipped once their sender stops sharing
+# These are skipped once their sender stops sharing.
+_CONSENT_KINDS = (Kind.LIKE, Kind.FOLLOW, Kind.VOTE, Kind.MOVE)
 
 
 def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
@@ -75,6 +76,8 @@ def _serialize(
         return None
     if row.kind == Kind.VOTE:
         return votes.serialize(row)
+    if row.kind == Kind.MOVE:
+        return moves.serialize_move(row, profile)
     if row.kind == Kind.FLAG:
         return _serialize_flag(row)
     if row.kind != Kind.UPDATE_ACTOR:

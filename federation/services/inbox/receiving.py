@@ -24,7 +24,7 @@ from federation.selectors.rows import find_all, find_first
 from federation.services import batching, reports
 from federation.services.delivery import following
 from federation.services.fetching import Fetcher, Task
-from federation.services.inbox import groups, quoting, receiving_posts, undoable, votes
+from federation.services.inbox import groups, moves, quoting, receiving_posts, undoable, votes
 from federation.services.remote import actors, profile_urls, refresh_queue
 from federation.services.runner import Work
 
@@ -106,6 +106,8 @@ def _apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[None]:
             following.apply_response(actor, activity)
         case type if type in (ACCEPT_QUOTE, REJECT_QUOTE):
             quoting.apply_response(actor, activity)
+        case "Move":
+            yield from moves.apply(actor, activity.new_actor_uri, fetcher)
         case "Flag":
             reports.receive(actor, activity, key=activity.uri or row.fingerprint)
         case _ if activity.post_uri:

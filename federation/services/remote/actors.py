@@ -1,6 +1,7 @@
 """Stores remote actors, and keeps their accounts in step with their documents."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import timedelta
 from typing import Any, NamedTuple
 
@@ -47,10 +48,13 @@ def _columns_of(document: ActorDocument) -> dict[str, Any]:
         "name",
         "avatar_url",
         "is_suspended",
+        "moved_to_uri",
     )
+    local_ids = map(uris.find_user_id, document.alias_uris)
     inbox_host = uris.host_of(document.inbox)
     return {name: getattr(document, name) for name in names} | {
         "inbox_host": "" if inbox_host == uris.host_of(document.uri) else inbox_host,
+        "local_aliases": " ".join(uris.of_actor(id) for id in local_ids if id),
         "profile": document.profile._asdict(),
         "fetched_at": timezone.now(),
     }
@@ -73,6 +77,16 @@ def resolve(uri: str, fetcher: Fetcher) -> Task[Actor]:
         raise Dropped("barred_host")
     yield from prepare(actor, fetcher)
     return actor
+
+
+def store_fresh(document: ActorDocument, fetcher: Fetcher) -> Task[Actor]:
+    """Works like `resolve` for a document that was just fetched, which replaces the stored one."""
+    if actor := Actor.objects.filter(uri=document.uri).first():
+        with suppress(Dropped, Postponed):  # a known person stays usable while WebFinger fails
+            yield from _apply_document(actor, document, fetcher)
+    else:
+        get_or_create(document)
+    return (yield from resolve(document.uri, fetcher))
 
 
 def prepare(actor: Actor, fetcher: Fetcher) -> Task[None]:
@@ -105,6 +119,10 @@ def refresh(actor: Actor, fetcher: Fetcher, *, expects_deletion: bool = False) -
         if error.is_gone or expects_deletion:
             delete(actor)
         raise
+    yield from _apply_document(actor, document, fetcher)
+
+
+def _apply_document(actor: Actor, document: ActorDocument, fetcher: Fetcher) -> Task[None]:
     _update(actor, document)
     if not actor.handle:
         return

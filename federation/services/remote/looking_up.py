@@ -1,13 +1,15 @@
 """Finds the remote people and posts for whom users search."""
 
+from contextlib import suppress
+
 from common.fediverse.handles import is_handle
-from federation.errors import Missing
+from federation.errors import Missing, Postponed
 from federation.models import Actor, Job, Lookup, Refresh
 from federation.protocol.posts import POST_TYPES, read_post
 from federation.protocol.properties import get_type
 from federation.protocol.remote_actors import read_actor
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, fill_queue, posts, refresh_queue
+from federation.services.remote import actors, fill_queue, posts, redirects, refresh_queue
 from federation.services.runner import Work
 from grpc_services.clients import enforcement, remote_tweets
 from hydration.shapes import Json
@@ -51,8 +53,10 @@ def look_up_url(url: str, fetcher: Fetcher) -> Task[tuple[int, int | None]]:
 
 
 def _store_person(document: Json, fetcher: Fetcher) -> Task[Actor]:
-    actor = actors.get_or_create(read_actor(document))
-    return (yield from actors.resolve(actor.uri, fetcher))
+    actor = yield from actors.store_fresh(read_actor(document), fetcher)
+    with suppress(Postponed):  # the person is found even if their new server is down
+        yield from redirects.update_notice(actor, fetcher)
+    return actor
 
 
 WORK = Work(job=Job.LOOK_UP, model=Lookup, handle=look_up, max_lanes=50, max_retries=0)

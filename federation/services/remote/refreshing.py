@@ -5,7 +5,7 @@ from federation.errors import Dropped, Missing
 from federation.models import Actor, Job, Refresh
 from federation.selectors import policies
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, looking_up, restricting
+from federation.services.remote import actors, looking_up, redirects, restricting
 from federation.services.runner import Work
 from grpc_services.clients import accounts, remote_people
 
@@ -21,6 +21,7 @@ def refresh(row: Refresh, fetcher: Fetcher) -> Task[None]:
             if actor.handle and Actor.objects.filter(id=actor.id).exists():
                 yield from looking_up.look_up_handle(actor.handle, fetcher)
             raise
+        yield from redirects.update_notice(actor, fetcher)
     else:
         url = restricting.choose_avatar(actor, policies.get_policies(actor.hosts))
         if url != actor.stored_avatar_url:

@@ -107,6 +107,15 @@ class Server:
         if block := self.blocks.pop((person.uri, uri), None):
             self._send(person, "Undo", block)
 
+    def move(self, person: Person, target: Person) -> None:
+        target.document["alsoKnownAs"], person.document["movedTo"] = [person.uri], target.uri
+        self._send(person, "Update", dict(person.document))
+        self._send(person, "Move", person.uri)["target"] = target.uri
+
+    def cancel_move(self, person: Person) -> None:
+        del person.document["movedTo"]
+        self._send(person, "Update", dict(person.document))
+
     def like(self, person: Person, uri: str) -> None:
         self.likes[person.uri, uri] = self._send(person, "Like", uri)
 

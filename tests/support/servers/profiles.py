@@ -36,6 +36,7 @@ class Profile:
     asks_to_quote: bool = False
     can_follow: bool = True
     can_block: bool = True
+    can_move: bool = False
     post_type: str = "Note"
     # the properties of a post with a content warning
     warning: Mapping[str, Any] = field(
@@ -53,6 +54,7 @@ MASTODON = Profile(
     has_polls=True,
     can_quote=True,
     asks_to_quote=True,
+    can_move=True,
     warning={"sensitive": True, "summary": "<spoilers>"},
 )
 GOTOSOCIAL = Profile(
@@ -62,11 +64,13 @@ GOTOSOCIAL = Profile(
     ignores_late_reject=True,
     has_whole_seconds=True,
     has_polls=True,
+    can_move=True,
     lists_choices=True,
 )
 MISSKEY = Profile(
     "Misskey",
     has_polls=True,
+    can_move=True,
     counts_voters=False,
     can_quote=True,
     warning={"sensitive": True, "summary": "\u200b"},

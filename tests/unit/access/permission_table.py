@@ -379,12 +379,14 @@ user_service.User/GetLocalProfiles     UNAUTHENTICATED  found  found  found     
 user_service.User/SaveRemoteUser       UNAUTHENTICATED  denied denied denied     denied
 user_service.User/SetRemoteAvatar      UNAUTHENTICATED  denied denied denied     denied
 user_service.User/SetRemoteRelation    UNAUTHENTICATED  denied denied denied     denied
+user_service.User/MoveRemoteUser       UNAUTHENTICATED  denied denied denied     denied
 user_service.User/DeleteRemoteUser     UNAUTHENTICATED  denied denied denied     denied
 user_service.User/PruneRemoteUser      UNAUTHENTICATED  denied denied denied     denied
 media_service.Media/KeepForHistory     UNAUTHENTICATED  none   none   none       none
 media_service.Media/RemoveMedia        UNAUTHENTICATED  none   none   none       none
 media_service.Media/GetFileKeys        UNAUTHENTICATED  found  found  found      found
 media_service.Media/GetAttachments                 UNAUTHENTICATED found found found found
+federation_service.Federation/GetActors            UNAUTHENTICATED none none none none
 federation_service.Federation/LookUpForImport      UNAUTHENTICATED none none none none
 federation_service.Federation/GetBacklog           UNAUTHENTICATED none none none none
 federation_service.Federation/FindUndeliverable    UNAUTHENTICATED none none none none

@@ -31,6 +31,20 @@ accounts.change_membership   may_manage=no                            forbidden
 accounts.get_access          account=left                             not_authenticated
 accounts.follow_anew         target=active                            allowed
 accounts.follow_anew         target=left                              invalid
+accounts.follow_unmoved      new_name=                                allowed
+accounts.follow_unmoved      new_name=dora                            invalid
+accounts.use_moving          federates=yes                            allowed
+accounts.use_moving          federates=no                             invalid
+accounts.add_one_more_alias  num_aliases=4 limit=5                    allowed
+accounts.add_one_more_alias  num_aliases=5 limit=5                    invalid
+accounts.move_again          days_to_wait=0                           allowed
+accounts.move_again          days_to_wait=1                           conflict
+accounts.receive_followers   is_available=yes has_moved=no            allowed
+accounts.receive_followers   is_available=no has_moved=no             invalid
+accounts.receive_followers   is_available=yes has_moved=yes           invalid
+accounts.move_to             is_fresh=yes has_alias=yes               allowed
+accounts.move_to             is_fresh=no has_alias=yes                invalid
+accounts.move_to             is_fresh=yes has_alias=no                invalid
 accounts.use_account         account=none                             not_authenticated
 accounts.edit_profile        account=active by_staff=no               allowed
 accounts.edit_profile        account=active by_staff=yes              allowed

@@ -118,7 +118,7 @@ def _ask(
         ids |= {"ids": ["1"], "tweet_id": "1", "visibility": "public"}
     if method.name == "BanLinks":
         ids["action_id"] = "1"
-    if method.name in ("SaveRemoteUser", "SetRemoteRelation"):
+    if method.name in ("SaveRemoteUser", "SetRemoteRelation", "MoveRemoteUser"):
         ids |= {
             "handle": "a@a.example",
             "url": "https://a.example/",

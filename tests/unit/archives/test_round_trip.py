@@ -31,6 +31,7 @@ from tweets.models import Tweet
 EXPORTED = {
     "accounts.User": ["profile"],
     "accounts.Identity": ["profile"],
+    "accounts.Move": ["profile"],
     "accounts.FormerUsername": ["profile"],
     "accounts.Follow": ["following", "followers"],
     "accounts.FollowRequest": ["follow_requests"],

@@ -195,7 +195,7 @@ def test_an_import_does_not_reach_the_new_owner_of_an_old_handle(
 
     assert run_import(f"doris@{peer.host}", name="blocked_accounts.csv") == []
     target = Block.objects.get().target
-    assert (target.id, target.handle.startswith("doris@")) == (id, is_noticed)
+    assert (target.id, target.handle) == (id, f"doris@{peer.host}")
 
 
 def test_a_muted_thread_is_exported_without_its_url(fediverse, follow, dora, as_alice):

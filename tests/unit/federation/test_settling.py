@@ -73,6 +73,10 @@ class World:
 
     def act_there(self, member, person):
         server = self.server
+        if server.profile.can_move and self.random.random() < 0.1:
+            server.move(person, next(other for other in self.people if other is not person))
+            server.cancel_move(person)  # otherwise nobody could follow them in later steps
+            return "they move"
         blocking = (
             [server.block, server.unblock, server.unblock] if server.profile.can_block else []
         )

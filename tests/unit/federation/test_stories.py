@@ -135,6 +135,14 @@ class Story:
         self.server.unfollow(self.xia, self.alice_uri)
         assert self.agree().follows == set()
 
+    def move(self):
+        successor = self.server.add_person("xia2")
+        self.server.move(self.xia, successor)
+        assert self.agree().follows == {
+            (self.alice_uri, successor.uri),
+            (self.xia.uri, self.alice_uri),
+        }
+
     def delete(self):
         self.client.delete(f"/tweet/{self.our_id}")
         for post in (self.her_reply, self.her_post):
@@ -162,6 +170,8 @@ def test_both_sides_agree_throughout_a_whole_story(serve, profile, alice, as_ali
     story.follow()
     story.unfollow()
     story.follow()
+    if profile.can_move:
+        story.move()
     story.delete()
 
     assert [model.objects.count() for model in (Delivery, Incoming, Unverified)] == [0, 0, 0]

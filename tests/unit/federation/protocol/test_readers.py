@@ -8,7 +8,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from accounts.models import User
+from accounts import selectors
 from common.ids import MAX_ID, new_id
 from federation.errors import Dropped
 from federation.protocol import properties, uris
@@ -177,7 +177,7 @@ def test_an_activity_is_read(changes, activity):
         ({"object": TWEET + "9" * 30}, "unknown_object"),
         ({"type": "Announce", "to": [ALICE, THIRD]}, "not_public"),
         ({"type": "Create"}, "wrong_origin"),
-        ({"type": "Move"}, "unsupported"),
+        ({"type": "Travel"}, "unsupported"),
         ({"type": "Delete", "object": THIRD}, "wrong_origin"),
         ({"type": "Undo", "object": None}, "unsupported"),
         ({"type": "Undo", "object": LIKE | {"type": "Accept"}}, "unknown_object"),
@@ -240,7 +240,7 @@ def test_a_profile_becomes_plain_text():
 
 
 def test_a_long_bio_is_never_cut_inside_a_link():
-    words = "x" * (constants.MAX_BIO_LENGTH - 20)
+    words = "x" * (constants.MAX_REMOTE_BIO_LENGTH - 20)
 
     profile = read_actor(ACTOR | {"summary": f"{words} https://example.com/a/page"}).profile
 
@@ -263,7 +263,7 @@ def test_the_accounts_service_accepts_any_profile_that_was_read(db, name, html, 
     with suppress(Dropped):
         actor, id = read_actor(document | changes), new_id()
         remote_people.save_user(actor.profile, user_id=id, handle=f"{id}@their.example")
-        assert User.objects.get(id=id).bio == actor.profile.bio
+        assert selectors.get_user(str(id)).bio == actor.profile.bio
         assert uris.host_of(actor.profile.url) == uris.host_of(actor.uri)
         assert uris.host_of(actor.inbox) == uris.host_of(actor.own_inbox) not in ("", HOST)
 
