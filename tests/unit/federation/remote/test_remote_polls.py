@@ -199,6 +199,24 @@ def test_the_end_notifies_voters(fediverse, dora, ask, vote, notified, is_early)
     assert (notified(), OpenPoll.objects.count()) == (["poll"], 0)
 
 
+@pytest.mark.parametrize(("choices", "result"), [([0], [7, 3]), ([], [0, 0])])
+def test_the_end_fetches_the_result_if_a_member_has_voted(
+    fediverse, ask, read, vote, choices, result
+):
+    note = ask(oneOf=options_of({"Tea": 0, "Coffee": 0}))
+    for choice in choices:
+        vote(note, choice)
+    note |= counted(note, 7, 3, closed=True)  # the peer serves this, and sends no `Update`
+
+    let_expire(tweet_of(note).id)
+    end_polls()
+    fediverse.run()
+    fediverse.end_pauses()
+    fediverse.fill()
+
+    assert totals(read(note)["poll"]) == result
+
+
 def test_the_result_counts_although_it_lacks_our_vote(fediverse, dora, ask, read, vote):
     note = ask(oneOf=options_of({"Tea": 0, "Coffee": 2}))
     vote(note, 0)
