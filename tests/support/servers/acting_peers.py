@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 
 from tests.support.features.federating import Network
 from tests.support.servers.acting_polls import Polls
+from tests.support.servers.listing_peers import Listing
 from tests.support.servers.loopback_sites import Exchange, respond
 from tests.support.servers.peers import Person, edit_of, serve_json
 from tests.support.servers.profiles import Profile
@@ -44,6 +45,7 @@ class Server:
         # The inboxes with these URLs respond with this status. After a 504, the activity counts.
         self.failures: dict[str, int] = {}
         self.quoting = Quoting(self)
+        self.listing = Listing(self)
         self._lock = Lock()
         self._signed_at = time.time() - 3000  # each request is signed one second later
         self.inbox_peer.routes["/inbox"] = partial(self._receive, None)
@@ -57,6 +59,7 @@ class Server:
             del person.document["endpoints"]
         if self.profile.signs_as_actor:
             person.key_uri = person.uri
+        self.listing.add_outbox(person)
         self.people[person.uri] = person
         return person
 
@@ -151,6 +154,7 @@ class Server:
         timespec = "seconds" if self.profile.has_whole_seconds else "milliseconds"
         published = datetime.now(UTC).isoformat(timespec=timespec)
         post = person.note(text, published=published, **properties)
+        self.listing.add_replies(post)
         self.posts[post["id"]] = post
         self.peer.routes[urlsplit(post["id"]).path] = serve_json(post)
         self._publish(person, "Create", dict(post))

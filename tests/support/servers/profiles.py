@@ -26,6 +26,9 @@ class Profile:
     # Its people post in a `Group`, which is followed, and which wraps their activities.
     has_communities: bool = False
     forwards_replies: bool = False
+    lists_replies: bool = False
+    # The activities in an outbox have only the ids of their posts.
+    lists_only_ids: bool = False
     has_polls: bool = False
     # One `Create` has all the choices of a ballot.
     lists_choices: bool = False
@@ -51,6 +54,7 @@ MASTODON = Profile(
     "Mastodon",
     reports_ended_follows=True,
     forwards_replies=True,
+    lists_replies=True,
     has_polls=True,
     can_quote=True,
     asks_to_quote=True,
@@ -63,6 +67,8 @@ GOTOSOCIAL = Profile(
     refuses_the_blocked=True,
     ignores_late_reject=True,
     has_whole_seconds=True,
+    lists_replies=True,
+    lists_only_ids=True,
     has_polls=True,
     can_move=True,
     lists_choices=True,

@@ -18,6 +18,7 @@ from accounts import services as accounts
 from common.errors import ServiceError
 from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Delivery, Incoming, Wait
+from federation.services.remote import fill_queue
 from tests.support.features.beliefs import read_ours, read_theirs
 from tests.support.features.federating import share
 from tests.support.features.voting import Voting
@@ -41,6 +42,7 @@ class World:
         self.ids = {person: self.network.look_up(person.uri).result_id for person in self.people}
         self.tweets, self.deleted_uris, self.log = [], {}, []
         self.their_uris, self.revoked_uris = set(), set()
+        self.reading = random.Random(seed)
         self.voting = Voting(server, clients, seed)
 
     def step(self):
@@ -53,8 +55,18 @@ class World:
         )[0]
         self.log.append(f"{member.username}, {person.handle[:3]}: {act(member, person)}")
         self.log += self.voting.step(member, person)
+        if self.reading.random() < 0.15:
+            self.log.append(self.fill(person))
         if self.random.random() < 0.25:
             self.log.append(self.quote(member, person))
+
+    def fill(self, person):
+        """Fetches a profile and the threads, ahead of the activities that are on their way."""
+        fill_queue.queue(self.ids[person], host=person.peer.host, is_post=False)
+        for id in Tweet.objects.exclude(url="").values_list("id", flat=True):
+            fill_queue.queue(id, host=person.peer.host, is_post=True)
+        self.network.fill()
+        return "we fill"
 
     def act_here(self, member, person):
         follow = {"follower_id": member.id, "following_id": self.ids[person]}

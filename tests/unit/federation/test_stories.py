@@ -33,6 +33,20 @@ class Story:
         assert response.status_code == 200, response.content
         return response.json()["tweet"]["id"]
 
+    def read_earlier_posts(self):
+        posts = [self.server.post(self.xia, "Frost")]
+        if self.profile.lists_replies:
+            posts.append(self.server.reply(self.server.add_person("yuki"), posts[0], "Cold"))
+        self.server.outbox.clear()  # their activities are lost
+        for uri, num_posts in ((self.xia.uri, 1), (posts[0]["id"], len(posts))):
+            self.client.post("/lookups", {"query": uri})
+            self.server.settle()
+            self.server.network.fill()
+            assert len(read_ours(self.server).posts) == num_posts
+        for post in reversed(posts):
+            self.server.delete(post)
+        self.agree()
+
     def follow(self):
         followed_id = self.server.network.look_up(self.followed.handle).result_id
         accounts.follow(follower_id=self.alice.id, following_id=followed_id)
@@ -157,6 +171,7 @@ def test_both_sides_agree_throughout_a_whole_story(serve, profile, alice, as_ali
     story = Story(serve(profile), alice, as_alice)
 
     story.follow()
+    story.read_earlier_posts()
     story.post()
     story.reply()
     if profile.forwards_replies:
