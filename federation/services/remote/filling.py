@@ -9,13 +9,13 @@ from django.utils import timezone
 
 from federation import permissions
 from federation.errors import Dropped, Postponed
-from federation.models import Actor, Fill, Job
+from federation.models import Actor, Fill, Job, Refresh
 from federation.protocol import collections, uris
 from federation.protocol.posts import Post, read_post
 from federation.protocol.properties import get_object, get_type, get_uri
 from federation.services import refusals
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, posts
+from federation.services.remote import actors, posts, refresh_queue
 from federation.services.runner import Work
 from grpc_services.clients import accounts, remote_tweets, tweets
 from grpc_services.clients.remote_tweets import MAX_PINS
@@ -51,6 +51,9 @@ class _Filler:
             return
         with _skipping_failure(person.uri):
             document = yield from self._fetcher.get_document(person.uri)
+            # Somebody who is known only as an author has no notice of their move yet.
+            if person.moved_to_uri or get_uri(document, "movedTo"):
+                refresh_queue.queue_check(person, Refresh.Subject.PROFILE)
             with _skipping_failure(person.uri):
                 yield from self._replace_pins(person, document)
             post_uris = yield from self._list_posts(document, "outbox", MAX_PROFILE_POSTS)

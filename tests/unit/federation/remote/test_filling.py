@@ -396,3 +396,14 @@ def test_a_fill_that_has_waited_long_is_skipped(fediverse, dora, known, alice, v
     fediverse.fill()
 
     assert (dora.peer.received, Fill.objects.count()) == ([], 0)
+
+
+def test_a_visit_brings_the_notice_of_an_author_who_has_moved(fediverse, dora, emil, alice, visit):
+    dora.document["movedTo"] = emil.uri
+    fediverse.look_up(old_note(dora, 1)["id"])
+
+    visit(alice).get(f"/@{dora.handle}")
+    fediverse.fill()
+    fediverse.run()
+
+    assert account_of(dora).moved_to_id == account_of(emil).id
