@@ -114,7 +114,7 @@ def _filter_candidates(
     for id, friend_ids in candidates:
         if id not in users or id in suggestions or id in undiscoverable_ids:
             continue
-        if users[id].limited or users[id].left_at:
+        if users[id].limited or users[id].left_at or users[id].moved_to_id:
             continue
         reveals_hidden_follow = bool(friend_ids) and (
             id in hiding_ids or hiding_ids.issuperset(friend_ids)

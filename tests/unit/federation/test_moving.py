@@ -277,3 +277,14 @@ def test_the_page_works_without_scripts(fediverse, dora, alice, as_alice, visit,
     assert User.objects.values_list("aliases", "moved_to_id").get(id=alice.id) == ([], None)
     assert "The new account must be on another server" in refusal
     assert PASSWORD not in refusal
+
+
+def test_a_moved_account_is_not_suggested(alice, bob, carol, sign_in, move):
+    accounts.follow(follower_id=carol.id, following_id=alice.id)
+    accounts.follow(follower_id=bob.id, following_id=carol.id)
+    as_bob = sign_in(bob)
+    assert '"alice"' in as_bob.get("/users/me/suggestions").text
+
+    move()
+
+    assert '"alice"' not in as_bob.get("/users/me/suggestions").text
