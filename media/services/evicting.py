@@ -37,8 +37,9 @@ def evict_oldest() -> None:
     """Enforces `FEDERATION_MEDIA_GB`. Its query never has a row, so it runs once a minute."""
     max_bytes = settings.FEDERATION_MEDIA_GB * GIGABYTE
     if measure_bytes() > max_bytes / 2:
-        # Videos may fill only half, so that a few of them do not displace all images.
-        _evict_beyond(_select_stored().filter(kind="video"), max_bytes / 2)
+        # Videos may fill only half, so that a few of them do not displace all images. A short
+        # silent one has the kind `gif`.
+        _evict_beyond(_select_stored().filter(kind__in=("video", "gif")), max_bytes / 2)
         _evict_beyond(_select_stored(), max_bytes)
 
 

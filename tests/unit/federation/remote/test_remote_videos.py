@@ -104,12 +104,13 @@ def test_rejecting_media_keeps_a_video_out(fediverse, publish, clip, peer):  # n
     assert (shown(publish(clip("v"))), fetched(peer)) == (([], ["v"]), [])
 
 
-def test_videos_fill_only_half_of_the_space(publish, image, clip, encode, settings):  # noqa: F811
-    notes = publish(image("a")), publish(clip("v")), publish(clip("w"))
+@pytest.mark.parametrize(("sound", "kind"), [(True, "video"), (False, "gif")])
+def test_videos_fill_only_half_of_the_space(publish, image, clip, encode, settings, sound, kind):  # noqa: F811
+    notes = publish(image("a")), publish(clip("v", sound=sound)), publish(clip("w", sound=sound))
     encode()
     settings.FEDERATION_MEDIA_GB = 3.5 * evicting.MIN_BYTES / evicting.GIGABYTE
 
     evicting.evict_oldest()
     encode()
 
-    assert [*map(kinds_of, notes)] == [["image"], [], ["video"]]
+    assert [*map(kinds_of, notes)] == [["image"], [], [kind]]
