@@ -62,9 +62,8 @@ def without_link(tweet: TweetRecord, post: RemotePost) -> TweetRecord:
 
 def _drop_link(content: str, mentions: Sequence[Mention], url: str) -> tuple[str, list[Mention]]:
     """Removes the `RE:` line. It often has the post's page, which ends as the post's id does."""
-    ending = url.rstrip("/").rpartition("/")[2]
     for match in _LINK.finditer(content):
-        if url and match[1].rstrip("/").endswith(f"/{ending}"):
+        if url and _ending_of(match[1]) == _ending_of(url):
             before, after = content[: match.start()].rstrip(), content[match.end() :]
             rest = before + after if before else after.lstrip()
             shift = len(content) - len(rest)
@@ -78,6 +77,10 @@ def _drop_link(content: str, mentions: Sequence[Mention], url: str) -> tuple[str
     return content, [*mentions]
 
 
+def _ending_of(url: str) -> str:
+    return url.rstrip("/").rpartition("/")[2]
+
+
 def amend(id: int, post: RemotePost) -> None:
     """Applies a copy that has the stored post's own version."""
     if (post.consent or post.restates_policy) and (tweet := selectors.find_tweet(id)):
@@ -89,11 +92,18 @@ def amend(id: int, post: RemotePost) -> None:
 def edit(tweet: TweetRecord, post: RemotePost) -> None:
     """Applies a later version. One that no longer names the quoted post detaches it."""
     _set_policy(tweet, post)
-    names_another = post.quoted_id not in (0, tweet.quote_of)
-    if tweet.quote_of and (not post.quote_url or (names_another and _has_quoted(tweet))):
+    if tweet.quote_of and (not post.quote_url or _names_another(post, tweet.quote_of)):
         detach(tweet.id, user_id=tweet.quote_user_id or 0, by_quoter=True)
     else:
         _apply_consent(tweet, post)
+
+
+def _names_another(post: RemotePost, quoted_id: int) -> bool:
+    """Goes by the URL if federation has not found the post that the edit names."""
+    if post.quoted_id == quoted_id or not (quoted := selectors.find_tweet(quoted_id)):
+        return False
+    endings = {str(quoted.id), _ending_of(quoted.uri), _ending_of(quoted.url)}
+    return bool(post.quoted_id) or _ending_of(post.quote_url) not in endings
 
 
 def detach(quote_id: int, *, user_id: int, by_quoter: bool = False) -> None:

@@ -159,6 +159,23 @@ def test_an_edit_that_drops_the_quote_causes_no_delivery(fediverse, dora, post, 
     assert (Tweet.objects.get(id=id).num_quotes, dora.peer.take()) == (0, [])
 
 
+def test_an_edit_that_names_an_unknown_post_detaches(fediverse, dora, emil, post):
+    note = fediverse.publish(dora, quote=tweet_uri(id := post()))
+
+    fediverse.send(dora, "Update", edit_of(note, quote=emil.note()["id"]))
+
+    assert (tweet_of(note).quote_of, Tweet.objects.get(id=id).num_quotes) == (None, 0)
+
+
+def test_an_edit_keeps_the_quote_of_a_tweet_that_is_no_longer_shared(fediverse, dora, alice, post):
+    note = fediverse.publish(dora, quote=tweet_uri(id := post()))
+    accounts.update_profile(user_id=alice.id, federates=False)
+
+    fediverse.send(dora, "Update", edit_of(note, content="Changed"))
+
+    assert (tweet_of(note).content, tweet_of(note).quote_of) == ("Changed", int(id))
+
+
 def test_a_second_request_passes_under_a_new_policy(dora, alice, as_alice, post, ask, notified):
     id = post(quote_policy="nobody")
     note = dora.note(quote=tweet_uri(id), mentions=[user_uri(alice.id)])
