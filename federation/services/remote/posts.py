@@ -73,7 +73,11 @@ def store(
     quote = None
     if post.quote_uri and not is_quoted:
         store_quoted = partial(store, fetcher=fetcher, is_wanted=True, is_quoted=True)
-        quote = yield from quotes.resolve(post, author, fetcher, store_quoted)
+        # A post that is merely known must not bring another thread with each `Update`.
+        may_store = is_wanted or concerns_member(post)
+        quote = yield from quotes.resolve(
+            post, author, fetcher, store_quoted if may_store else None
+        )
     # An edit keeps its place. A stranger must not make the site store a new thread with each one.
     if not is_wanted and post.parent_uri and remote_tweets.find_post(post.uri):
         mentions = yield from _resolve_mentions(post, author, fetcher)

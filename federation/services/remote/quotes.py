@@ -52,15 +52,16 @@ def _judge_by_author(quoted_id: int, post: Post, author: Actor) -> Quote:
     return Quote()
 
 
-def resolve(post: Post, author: Actor, fetcher: Fetcher, store: Store) -> Task[Quote]:
-    """Fetches the quoted post and the stamp. If that fails, the post stays as it is."""
+def resolve(post: Post, author: Actor, fetcher: Fetcher, store: Store | None) -> Task[Quote]:
+    """Fetches the stamp, and with `store` the quoted post. After a failure, nothing changes."""
     quote, host = find(post, author), uris.host_of(post.quote_uri)
     if quote.consent or not uris.is_foreign(host) or actors.is_suspended(author):
         return quote
     # The stamp that was once valid counts, so a copy without it can neither undo nor outlast it.
     stamp_uri = _find_stored_stamp(post) or post.stamp_uri
     with suppress(Dropped, Postponed):
-        if (stamp_uri or host == author.host) and not remote_tweets.find_post(post.quote_uri):
+        may_have_consent = stamp_uri or host == author.host
+        if store and may_have_consent and not remote_tweets.find_post(post.quote_uri):
             quoted_post = read_post((yield from fetcher.get_document_of_page(post.quote_uri)))
             if quoted_post.is_restricted or quoted_post.uri == post.uri:
                 return quote

@@ -70,6 +70,15 @@ def test_ones_own_post_needs_no_stamp_and_its_quote_is_not_fetched(fediverse, pe
     assert not Tweet.objects.filter(uri=first["id"]).exists()
 
 
+def test_a_strangers_updates_bring_no_posts(fediverse, emil, quoted):
+    fediverse.look_up(quoted["id"])
+
+    for _ in range(2):
+        fediverse.send(emil, "Update", quoted | {"quote": emil.note()["id"]})
+
+    assert Tweet.objects.count() == 1
+
+
 def test_a_post_does_not_quote_itself(fediverse, dora):
     note = dora.note()
     note["quote"] = note["id"]
