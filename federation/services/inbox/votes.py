@@ -21,6 +21,8 @@ def apply(voter: Actor, vote: Activity, fetcher: Fetcher) -> Task[None]:
     if not permissions.share_poll.allows(entry.tweet.poll):
         raise Dropped("not_permitted")
     yield from actors.prepare(voter, fetcher)
+    if not entries.find_readers(entry, [voter]):
+        raise Dropped("not_permitted")
     # These rows come first, because the vote's event sends the new numbers to the holders.
     queueing.mark_shared([entry])
     holders.add_host(entry.sender_id, voter)

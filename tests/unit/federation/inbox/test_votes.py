@@ -10,7 +10,7 @@ from django.db.models import F
 from accounts import services as accounts
 from common.errors import Forbidden
 from common.fediverse.ids import tweet_uri, user_uri
-from federation.models import Incoming, PollUpdate
+from federation.models import Holder, Incoming, PollUpdate, SharedTweet
 from federation.protocol.incoming import read_activity
 from federation.protocol.stored import as_json
 from federation.services.delivery.poll_updates import send_poll_updates
@@ -176,6 +176,12 @@ def test_only_those_who_may_read_a_poll_vote(fediverse, dora, emil, alice, ask, 
     assert (Vote.objects.get().user_id, results()["not_permitted"]) == (account_of(dora).id, 2)
     assert dora.peer.take_types() == ["Create", "Create", "Update"]
     assert "Update" not in emil.peer.take_types()
+
+
+def test_a_voter_who_may_not_read_the_poll_becomes_no_holder(dora, ask, vote):
+    vote(dora, ask("followers"), "Tea")
+
+    assert (Holder.objects.count(), SharedTweet.objects.count()) == (0, 0)
 
 
 def test_a_vote_counts_only_in_a_create_that_its_voter_has_signed(
