@@ -28,7 +28,7 @@ def receive_followers(*, is_available: bool, has_moved: bool) -> Decision:
     """Decides whether an account can be the target of a move."""
     if not is_available:
         return Invalid.of_field("user_id", "is suspended or cannot be reached; choose another")
-    message = "has moved itself; remove its redirect first, or choose another"
+    message = "has moved itself; remove its notice of that move first, or choose another"
     return not has_moved or Invalid.of_field("user_id", message)
 
 
@@ -42,6 +42,12 @@ def move_to(*, is_fresh: bool, has_alias: bool) -> Decision:
 
 
 @Rule
+def delete_after_move(*, is_moving: bool) -> Decision:
+    message = "your followers are still being moved; try again in a few minutes"
+    return not is_moving or Conflict(message)
+
+
+@Rule
 def follow_unmoved(*, new_name: str) -> Decision:
-    message = f"has moved to @{new_name}; follow that account"
+    message = f"has moved to @{new_name}; follow the new one"
     return not new_name or Invalid.of_field("following_id", message)

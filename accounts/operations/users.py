@@ -65,7 +65,8 @@ def delete_account(caller: SignedIn, password: str | None = None) -> None:
     password results in a 403.
     An account without a password omits it, and needs a confirmed session.
     With two-step log-in, the session must be confirmed, too.
-    The last administrator gets a 409 while the site has other members.
+    The last administrator gets a 409 while the site has other members, and so does somebody whose
+    followers are still being moved.
     """
     services.delete_account(
         user_id=caller.viewer_id,

@@ -13,6 +13,7 @@ from accounts.models import (
     FormerUsername,
     Identity,
     LastUnreadMail,
+    Move,
     QueuedMail,
     User,
 )
@@ -95,9 +96,11 @@ def delete_account(
     *, user_id: int, password: str | None, ip_address: str, family: str | None
 ) -> None:
     """Deletes the account at its owner's request, after checking the password."""
-    check_own_password(
+    user = check_own_password(
         user_id=user_id, password=password, ip_address=ip_address, family=family, can_lock_out=True
     )
+    pending_move = Move.objects.filter(user_id=user_id, is_pending=True)
+    permissions.delete_after_move.check(is_moving=bool(user.moved_to_id and pending_move.exists()))
     delete_user(user_id=user_id)
 
 

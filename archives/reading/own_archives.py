@@ -6,6 +6,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import islice
 
+from django.conf import settings
+
 from archives.reading import csv_files, domain_files, own_preferences
 from archives.reading.decoding import has_undecoded_bytes
 from archives.reading.json_records import (
@@ -184,7 +186,9 @@ def _read_bookmarks(zip: Zip, folder: str) -> Iterator[Record]:
 def _report_skipped_sections(zip: Zip, folder: str) -> Iterator[Problem]:
     for name, title in NOT_IMPORTED.items():
         if zip.has_content(f"{folder}{name}.jsonl"):
-            yield problem(f"{name}.jsonl", "", f"{title} are not imported")
+            can_move = settings.FEDERATES and name == "followers"
+            hint = "; they come when you move your account here" if can_move else ""
+            yield problem(f"{name}.jsonl", "", f"{title} are not imported{hint}")
     _, profile = next(zip.read_objects(r"profile\.json", folder), ("", {}))
     if _has_settings(profile):
         yield problem("profile.json", "", PROFILE_SKIPPED_MESSAGE)

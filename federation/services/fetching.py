@@ -40,9 +40,9 @@ _ACCEPT = f'{MEDIA_TYPE}, application/ld+json; profile="{_PROFILE}"'
 class Fetcher:
     """Makes the requests for one row of waiting work. It raises `Dropped` or `Postponed`."""
 
-    def __init__(self, client: outgoing.Client, max_requests: int = MAX_REQUESTS) -> None:
+    def __init__(self, client: outgoing.Client, max_requests: int | None = None) -> None:
         self._client = client
-        self._num_requests, self._max_requests = 0, max_requests
+        self._num_requests, self._max_requests = 0, max_requests or MAX_REQUESTS
         self._last_start = time.monotonic() + MAX_SECONDS - outgoing.TIMEOUT_SECONDS
         self._silent_hosts: set[str] = set()
 

@@ -17,7 +17,7 @@ from federation.errors import Dropped, Postponed
 from federation.models import Job, Waiting
 from federation.selectors.rows import find_all
 from federation.services import batching, refusals
-from federation.services.fetching import MAX_REQUESTS, Fetcher, Task
+from federation.services.fetching import Fetcher, Task
 from federation.services.lanes import Leases
 
 log = logging.getLogger(__name__)
@@ -52,7 +52,7 @@ class Work(Generic[Row]):
     max_lanes: int
     max_retries: int
     first_pause: timedelta = timedelta(seconds=30)  # it doubles with each retry
-    max_requests: int = MAX_REQUESTS  # for one row
+    max_requests: int | None = None  # for one row, if it needs more than the usual ones
     is_counted: bool = False  # the admin and the metric of activities count its failures
 
 

@@ -29,7 +29,10 @@ def upload_image(image: bytes, *, user_id: int, key: str, may_be_animated: bool)
     if media := Media.objects.filter(user_id=user_id, idempotency_key=key).first():
         return _result_of(media)
     if not image:
-        return UploadResult("unknown")
+        # The file may be a video, which the quota would refuse only after its download.
+        own_videos = Media.objects.filter(user_id=user_id, state=State.PROCESSING)
+        is_busy = may_be_animated and own_videos.count() >= media_limits.QUOTA_WAITING_VIDEOS
+        return UploadResult("busy" if is_busy else "unknown")
     if bans.is_banned(hashlib.sha256(image).hexdigest(), user_id=user_id):
         return UploadResult("banned")
     kinds = ["image"]

@@ -18,6 +18,7 @@ _SUBJECTS = {
     "cursor": "this link",
     "email": "the address",
     "fields": "the list of facts",
+    "following_id": "that account",
     "keep_from_likes": "the number of likes",
     "media_ids": "the list of attachments",
     "parts": "the thread",

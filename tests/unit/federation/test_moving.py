@@ -199,6 +199,23 @@ def test_a_move_that_is_taken_back_in_time_moves_nobody(
     assert Follow.objects.filter(following=alice).count() == 2
 
 
+def test_the_account_cannot_be_deleted_until_its_followers_have_moved(as_alice, emil):
+    proof = {"password": PASSWORD}
+    as_alice.post("/users/me/move", {"user_id": str(account_of(emil).id), **proof})
+
+    assert as_alice.delete("/users/me", proof).status_code == 409
+    apply_moves()
+    assert as_alice.delete("/users/me", proof).status_code == 204
+
+
+def test_a_list_of_people_offers_no_follow_of_a_moved_account(bob, visit, move):
+    move()
+
+    page = visit(bob).get("/explore", {"q": "alice", "tab": "people"}).text
+
+    assert ("Has moved" in page, 'aria-label="Follow @alice"' in page) == (True, False)
+
+
 def test_nobody_can_follow_a_moved_account(fediverse, dora, alice, bob, sign_in, emil, move):
     move()
 

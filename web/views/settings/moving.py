@@ -31,7 +31,7 @@ def overview(request: Request) -> HttpResponse:
             messages.success(request, "Your followers are being moved.")
         else:
             accounts.add_alias(_look_up(form.get("old_account", "")))
-            messages.success(request, "The old account is added. You can now start the move there.")
+            messages.success(request, "The old account is added. Go on with step 2.")
         return redirect("/settings/move")
 
     user = accounts.get_account()["user"]
@@ -51,7 +51,8 @@ def overview(request: Request) -> HttpResponse:
 def _look_up(text: str) -> str:
     """Asks the other server even about a known person, whose aliases may just have changed."""
     if (query := federation.find_remote_query(text.strip())) is None:
-        raise Invalid.of_field("user_id", "must be on another server, such as @name@example.org")
+        message = "must be on another server; enter its whole handle, such as @name@example.org"
+        raise Invalid.of_field("user_id", message)
     if user_id := federation.find_remote(query).user_id:
         return user_id
     raise Invalid.of_field("user_id", "was not found; check the handle, or try again in a moment")

@@ -357,7 +357,7 @@ def test_a_look_up_fills_the_profile(fediverse, dora, as_alice):
     assert (Lookup.objects.get().result_id, stored_texts()) == (account_of(dora).id, ["day 1"])
 
 
-@pytest.mark.parametrize(("days", "result"), [([1], "Show it"), ([], "Nothing more has arrived")])
+@pytest.mark.parametrize(("days", "result"), [([1], "Show it"), ([], "No further posts")])
 def test_the_page_says_that_it_asks_and_then_offers_what_is_new(
     fediverse, dora, known, alice, visit, days, result
 ):

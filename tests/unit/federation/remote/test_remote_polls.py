@@ -217,6 +217,14 @@ def test_the_end_fetches_the_result_if_a_member_has_voted(
     assert totals(read(note)["poll"]) == result
 
 
+def test_a_poll_without_text_is_not_taken_for_a_lost_picture(ask, alice, visit):
+    ask(content="")
+
+    page = visit(alice).get("/home").text
+
+    assert ("Coffee" in page, "is unavailable" in page) == (True, False)
+
+
 def test_the_result_counts_although_it_lacks_our_vote(fediverse, dora, ask, read, vote):
     note = ask(oneOf=options_of({"Tea": 0, "Coffee": 2}))
     vote(note, 0)

@@ -89,6 +89,21 @@ def test_a_video_stays_a_link_while_too_many_wait(publish, clip, encode, monkeyp
     assert (shown(first), shown(second)) == ((["v"], []), ([], ["w"]))
 
 
+def test_a_video_is_not_downloaded_while_three_of_its_author_wait(
+    publish,  # noqa: F811
+    clip,
+    encode,
+    peer,
+):
+    notes = [publish(clip(name)) for name in "vwxy"]
+    assert fetched(peer) == ["v", "w", "x"]
+
+    encode()
+    encode()
+
+    assert (fetched(peer), kinds_of(notes[-1])) == (["v", "w", "x", "y"], ["video"])
+
+
 def test_a_video_that_ends_its_encoder_twice_stays_a_link(publish, clip, encode):  # noqa: F811
     note = publish(clip("v"))
     Media.objects.update(attempts=2)
