@@ -1,12 +1,12 @@
 """Periodically calls the functions that services list in `settings.PERIODIC`.
 
 The relay runs each in a thread of its own, so that none waits for the broker or for another
-function.
+function. Each is called at the start, and then as its decorators say. A function that raises an
+error or returns a true value is unfinished, and is called again after a tick.
 """
 
 import logging
 import threading
-import time
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 from typing import Any, TypeAlias, TypeVar
@@ -18,10 +18,13 @@ from django.utils.module_loading import import_string
 
 from common.errors import OUTAGES, Unavailable
 from messaging import loop_health
-from messaging.watches import FAST_TICK_SECONDS, TICK_SECONDS, Now, Watch, until_next_tick, watching
+from messaging.watcher import watching
+from messaging.watches import FAST_TICK_SECONDS, TICK_SECONDS, Now, Watch
 
-# A function without work is still called this often, for its gauges and its rare tasks.
-IDLE_SECONDS = 60.0
+# A function without work is called this often, unless `every` gives it another period.
+IDLE_SECONDS = 24 * 3600.0
+# The period of functions that set gauges. Nobody can read these without the monitoring port.
+GAUGE_SECONDS = 60.0 if settings.MONITOR_LISTEN else IDLE_SECONDS
 
 log = logging.getLogger(__name__)
 
@@ -30,10 +33,11 @@ WorkQuery: TypeAlias = Callable[[Now], QuerySet[Any]]
 
 _high_frequency_functions: set[Callable[[], object]] = set()
 _work_queries: dict[Callable[[], object], Sequence[WorkQuery]] = {}
+_periods: dict[Callable[[], object], float] = {}
 
 
 def high_frequency(function: F) -> F:
-    """Marks a periodic function that runs twice a second, because users notice its delay."""
+    """Gives a periodic function the fast ticks, because users notice its delay."""
     _high_frequency_functions.add(function)
     return function
 
@@ -41,11 +45,22 @@ def high_frequency(function: F) -> F:
 def when(*work: WorkQuery) -> Callable[[F], F]:
     """Marks a periodic function that has work only while one of these queries has a row.
 
-    It is called once more after the last row has gone, so that it can reset its gauges.
+    It is called once more after the last row has gone, so that it can reset its gauges. List the
+    queries' tables in `settings.WORK_TABLES`, or new work can wait for 30 seconds.
     """
 
     def mark(function: F) -> F:
         _work_queries[function] = work
+        return function
+
+    return mark
+
+
+def every(seconds: float) -> Callable[[F], F]:
+    """Marks a periodic function that is called after this time, even if no query shows work."""
+
+    def mark(function: F) -> F:
+        _periods[function] = seconds
         return function
 
     return mark
@@ -71,58 +86,34 @@ def list_work(path: str) -> list[QuerySet[Any]]:
 
 
 def run(path: str, stop: threading.Event) -> None:
-    """Calls the function periodically until `stop` is set, even if it raises errors."""
-    seconds = (
-        FAST_TICK_SECONDS if import_string(path) in _high_frequency_functions else TICK_SECONDS
-    )
+    """Calls the function whenever it is due, until `stop` is set, even if it raises errors."""
+    function = import_string(path)
+    tick_seconds = FAST_TICK_SECONDS if function in _high_frequency_functions else TICK_SECONDS
+    period = _periods.get(function, IDLE_SECONDS)
+    woken = threading.Event()
     with ExitStack() as stack:
-        work_queries = list_work(path)
-        watch = (
-            stack.enter_context(watching(*work_queries, seconds=seconds)) if work_queries else None
-        )
-        job = Job(path, watch)
-        wake_event = threading.Event()
-        if watch:
-            watch.subscribe(wake_event.set, stop)
+        if queries := list_work(path):
+            watch = Watch(*queries)
+            stack.enter_context(watching(watch, woken.set, stop, tick_seconds=tick_seconds))
         while not stop.is_set():
-            job.run_once()
-            if job.idle_seconds > 0:
-                wake_event.wait(job.idle_seconds)
-            else:
-                stop.wait(until_next_tick(seconds))
-            wake_event.clear()
+            is_unfinished = _call(function, path)
+            if (woken if queries else stop).wait(tick_seconds if is_unfinished else period):
+                woken.clear()
     connections.close_all()
 
 
-class Job:
-    def __init__(self, path: str, watch: Watch | None) -> None:
-        self._path, self._watch = path, watch
-        self._function = import_string(path)
-        self._idle_until = 0.0  # by the monotonic clock
-
-    @property
-    def idle_seconds(self) -> float:
-        """The time until the next call if no work arrives; negative after work or an error."""
-        return self._idle_until - time.monotonic()
-
-    def run_once(self) -> None:
-        loop = self._path.rpartition(".")[2]
-        try:
-            close_old_connections()
-            self._call_if_due()
-        except (Unavailable, *OUTAGES) as error:
-            log.warning("%s: a server is down, retrying: %s", self._path, error)
-            loop_health.mark(loop, up=False)
-        except Exception:  # the relay must continue to publish
-            log.exception("%s failed", self._path)
-            loop_health.mark(loop, up=False)
-        else:
-            loop_health.mark(loop, up=True)
-
-    def _call_if_due(self) -> None:
-        idle_until, self._idle_until = self._idle_until, 0.0  # an error leaves the job due
-        has_work = self._watch is None or self._watch.has_work()
-        if has_work or time.monotonic() >= idle_until:
-            self._function()
-            idle_until = 0.0 if has_work else time.monotonic() + IDLE_SECONDS
-        self._idle_until = idle_until
+def _call(function: Callable[[], object], path: str) -> bool:
+    """Calls the function, and reports its health. Returns whether it is unfinished."""
+    loop = path.rpartition(".")[2]
+    try:
+        close_old_connections()
+        is_unfinished = bool(function())
+    except (Unavailable, *OUTAGES) as error:
+        log.warning("%s: a server is down, retrying: %s", path, error)
+    except Exception:  # the relay must continue to publish
+        log.exception("%s failed", path)
+    else:
+        loop_health.mark(loop, up=True)
+        return is_unfinished
+    loop_health.mark(loop, up=False)
+    return True

@@ -24,11 +24,13 @@ from common.errors import OUTAGES, Unavailable
 from common.observability import tracing
 from common.observability.metrics import OUTBOX_PUBLISHED
 from common.resilience.backoff import waits
-from messaging import loop_health, periodic, wakeup, watches
+from messaging import loop_health, periodic, wakeup
 from messaging.backends.in_process import InProcessBroker
 from messaging.broker import Broker, Message, broker
 from messaging.models import OutboxEvent, RefusedMessage
 from messaging.pruning import prune_batch
+from messaging.watcher import watching
+from messaging.watches import FAST_TICK_SECONDS, Watch
 from messaging.worker import Worker, workers
 
 BATCH_SIZE = 500
@@ -37,10 +39,9 @@ BATCH_SIZE = 500
 # the relay fifty times a second.
 BUSY_BATCH_SIZE = 8
 GATHER_SECONDS = 0.08
-TIMER_SECONDS = 0.5  # the outbox is checked this often without a wake-up
 RETRY_REFUSED_SECONDS = 1.0
 DECLARE_SECONDS = 60.0  # a deleted queue is declared again within this time
-PRUNE_SECONDS = 60.0
+PRUNE_SECONDS = 900.0  # the pause after a batch that deleted nothing
 PRUNE_BATCH_SECONDS = 1.0  # the pause after a batch that deleted some rows
 # If pruning deletes at least this many rows, more are probably waiting. The relay then publishes
 # pending events and prunes again without a pause, because a large site produces thousands of old
@@ -182,16 +183,15 @@ def _run_thread(loop: Callable[[], None], exit_errors: SimpleQueue[BaseException
 def _relay_database(using: str, stop: threading.Event, down_databases: set[str]) -> None:
     pending_events = OutboxEvent.objects.using(using).pending()
     refused_messages = RefusedMessage.objects.using(using).order_by("id")
-    with watches.watching(
-        pending_events, refused_messages, seconds=watches.FAST_TICK_SECONDS
-    ) as watch:
-        _relay(using, watch, stop, down_databases)
+    watch, woken = Watch(pending_events, refused_messages), threading.Event()
+    with watching(watch, woken.set, stop, tick_seconds=FAST_TICK_SECONDS, topic=wakeup.OUTBOX):
+        _relay(using, woken, stop, down_databases)
     broker().close()
     connections.close_all()
 
 
 def _relay(
-    using: str, watch: watches.Watch, stop: threading.Event, down_databases: set[str]
+    using: str, woken: threading.Event, stop: threading.Event, down_databases: set[str]
 ) -> None:
     """Relays one database's outbox and prunes its old rows, until `stop` is set.
 
@@ -200,7 +200,7 @@ def _relay(
     """
     target_broker = broker()
     pauses = waits()
-    is_woken = True
+    has_work = True
     declare_at = retry_at = prune_at = time.monotonic()
     while not stop.is_set():
         try:
@@ -208,7 +208,6 @@ def _relay(
             if time.monotonic() >= declare_at:
                 target_broker.declare(list(workers().values()))
                 declare_at = time.monotonic() + DECLARE_SECONDS
-            has_work = is_woken or watch.has_work()
             relayed_count = relay_batch(using, target_broker) if has_work else 0
             may_have_more = relayed_count == BATCH_SIZE
             down_databases.discard(using)
@@ -227,8 +226,11 @@ def _relay(
                     )
             if relayed_count >= BUSY_BATCH_SIZE and not may_have_more:
                 stop.wait(GATHER_SECONDS)
-            # an event that the batch missed wakes this thread after its commit
-            is_woken = wakeup.wait(using, 0.0 if may_have_more else TIMER_SECONDS) or may_have_more
+            idle_seconds = 0.0 if may_have_more else min(declare_at, prune_at) - time.monotonic()
+            # An event that the batch missed wakes this thread after its commit.
+            if is_woken := woken.wait(idle_seconds):
+                woken.clear()
+            has_work = is_woken or may_have_more
             pauses = waits()
         except (Unavailable, *OUTAGES) as error:
             pause = next(pauses)
@@ -238,7 +240,7 @@ def _relay(
             )  # fmt: skip
             down_databases.add(using)
             loop_health.mark(loop_health.RELAY, up=False)
-            is_woken = True
+            has_work = True
             stop.wait(pause)
 
 

@@ -1,28 +1,17 @@
-"""Tells a process's loops whether they have work, by one statement for all of them.
+"""Finds out by one statement which loops have work now, and which will have work soon."""
 
-Some thirty loops wait for rows: periodic jobs, the relay and the embedded broker's consumers. If
-each loop polled separately, an idle site would spend most of its time on building and running
-queries.
-
-Time is divided into ticks. The first thread that asks in a tick runs the statement, and the others
-read its result. Idle loops sleep: one thread asks at the beginning of each tick, and wakes the
-loops that have work.
-"""
-
-import threading
-import time
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass
+from collections.abc import Sequence
+from datetime import UTC, datetime, timedelta
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
 
-from django.db import close_old_connections, connections
+from django.db import connections
 from django.db.models import DateTimeField, Expression, QuerySet
 from django.utils import timezone
 
 from common.database.queries import PreparedStatement
 
+# While a loop has work, it is woken once in each tick.
 TICK_SECONDS = 2.0
 FAST_TICK_SECONDS = 0.5
 
@@ -36,141 +25,107 @@ class Now(Expression):
         return "%s", (self,)
 
 
-@dataclass(frozen=True, eq=False)
-class Watch:
-    """A condition that holds while any of its queries has a row."""
+_SOON = Now()  # stands for the end of the period that a check looks ahead
 
-    sql: str
-    values: Sequence[Any]
-    group: "_Group"
+
+class State(NamedTuple):
+    has_work: bool
+    due_in_seconds: float | None = None  # until the next work, if a check could see it coming
+
+
+class Watch:
+    """A condition that holds while any of its queries has a row.
+
+    The queries must share a database, and each needs an `order_by` that makes it use its index. If
+    a query compares with `Now` and is ordered by a time, its rows are due at that time.
+    """
+
+    def __init__(self, *queries: QuerySet[Any]) -> None:
+        self.using = queries[0].db
+        self.tables = {rows.model._meta.db_table for rows in queries}
+        conditions, times = [], []
+        self.values: list[Any] = []
+        time_values: list[Any] = []
+        for rows in queries:
+            sql, values = _select_first(rows, "pk")
+            conditions.append(f"{sql} IS NOT NULL")
+            self.values += values
+            if any(isinstance(value, Now) for value in values) and (field := _find_time(rows)):
+                sql, values = _select_first(rows, field)
+                times.append(sql)
+                time_values += [_SOON if isinstance(value, Now) else value for value in values]
+        self.columns = [" OR ".join(conditions), *times]
+        self.values += time_values
 
     def has_work(self) -> bool:
-        """Returns whether a query has a row in this tick, or True if the database is slow."""
-        return self.group.has_work(self)
-
-    def subscribe(self, wake: Callable[[], None], stop: threading.Event) -> None:
-        """Calls `wake` from another thread in each tick with work, and one last time when `stop` is
-        set.
-
-        If the shared statement fails or is slow, `wake` is called too, so that each loop runs its
-        own query.
-        """
-        self.group.subscribe(self, wake, stop)
+        return check([self], ahead_seconds=0)[0].has_work
 
 
-class _Group:
-    """The watches with the same database and the same length of a tick."""
-
-    def __init__(self, using: str, seconds: float) -> None:
-        self.watches: set[Watch] = set()
-        self._using, self._seconds = using, seconds
-        self._lock = threading.Lock()
-        self._tick = -1.0
-        self._results: dict[Watch, bool] = {}
-        self._subscribers: dict[threading.Event, dict[Watch, Callable[[], None]]] = {}  # by `stop`
-
-    def has_work(self, watch: Watch) -> bool:
-        if not self._lock.acquire(timeout=self._seconds):
-            return True
-        try:
-            tick = time.monotonic() // self._seconds
-            if tick != self._tick or watch not in self._results:
-                self._results, self._tick = self._query(tuple(self.watches)), tick
-            return self._results[watch]
-        finally:
-            self._lock.release()
-
-    def subscribe(self, watch: Watch, wake: Callable[[], None], stop: threading.Event) -> None:
-        new_subscribers = {watch: wake}
-        subscribers = self._subscribers.setdefault(stop, new_subscribers)
-        subscribers[watch] = wake
-        if subscribers is new_subscribers:
-            threading.Thread(target=self._run, args=(stop,), name="watches", daemon=True).start()
-        if stop.is_set():  # the thread may have ended
-            wake()
-
-    def _run(self, stop: threading.Event) -> None:
-        while not stop.wait(until_next_tick(self._seconds)):
-            self._wake_due(self._subscribers[stop].copy())
-        connections.close_all()
-        _call_all(self._subscribers.pop(stop).copy().values())
-
-    def _wake_due(self, subscribers: dict[Watch, Callable[[], None]]) -> None:
-        # If the statement is slow, wake all loops. Otherwise a lock on one loop's table would delay
-        # the other loops.
-        slow_query_timer = threading.Timer(self._seconds, _call_all, [subscribers.values()])
-        slow_query_timer.start()
-        try:
-            close_old_connections()
-            for watch, wake in subscribers.items():
-                if watch in self.watches and self.has_work(watch):
-                    wake()
-        except Exception:  # wake all loops, so that each runs into the error and reports it
-            _call_all(subscribers.values())
-        finally:
-            slow_query_timer.cancel()
-
-    def _query(self, watches: tuple[Watch, ...]) -> dict[Watch, bool]:
-        connection = connections[self._using]
-        now = str(connection.ops.adapt_datetimefield_value(timezone.now()))
-        with connection.cursor() as cursor:
-            if connection.vendor == "postgresql":
-                cursor.execute(_build_prepared_statement(watches, self._using), {"now": now})
-            else:
-                values = [
-                    now if isinstance(value, Now) else value
-                    for watch in watches
-                    for value in watch.values
-                ]
-                cursor.execute(_join(watches), values)
-            return dict(zip(watches, map(bool, cursor.fetchone()), strict=True))
+def check(watches: Sequence[Watch], *, ahead_seconds: float) -> list[State]:
+    """Returns the state of each watch. They must share a database."""
+    now = timezone.now()
+    columns = iter(_query(tuple(watches), now, now + timedelta(seconds=ahead_seconds)))
+    states = []
+    for watch in watches:
+        has_work, *times = (next(columns) for _ in watch.columns)
+        waits = [(_read_time(value) - now).total_seconds() for value in times if value]
+        # A query such as `created_at < now - a week` gives a past time. A poll finds its row.
+        states.append(State(bool(has_work), min((s for s in waits if s >= 0), default=None)))
+    return states
 
 
-def _call_all(functions: Iterable[Callable[[], None]]) -> None:
-    for function in functions:
-        function()
+def next_tick(seconds: float, *, after: float) -> float:
+    """Returns when the next tick begins. Ticks are aligned, so that checks share a statement."""
+    return (after // seconds + 1) * seconds
 
 
-def _join(watches: Iterable[Watch]) -> str:
-    return f"SELECT {', '.join(watch.sql for watch in watches)}"
+def _select_first(rows: QuerySet[Any], field: str) -> tuple[str, Sequence[Any]]:
+    sql, values = rows.values(field)[:1].query.get_compiler(rows.db).as_sql()
+    return f"({sql})", values
 
 
-@lru_cache(32)
-def _build_prepared_statement(watches: tuple[Watch, ...], using: str) -> PreparedStatement:
-    """Builds a statement whose only parameter is the time, so its plan can use partial indexes."""
-    with connections[using].cursor() as cursor:
+def _find_time(rows: QuerySet[Any]) -> str | None:
+    """Returns the name of the field that orders the rows, if it is a time."""
+    times = {field.name for field in rows.model._meta.fields if isinstance(field, DateTimeField)}
+    return next((name for name in rows.query.order_by[:1] if name in times), None)
+
+
+def _query(watches: tuple[Watch, ...], now: datetime, soon: datetime) -> Sequence[Any]:
+    connection = connections[watches[0].using]
+    adapt = connection.ops.adapt_datetimefield_value
+    with connection.cursor() as cursor:
+        if connection.vendor == "postgresql":
+            cursor.execute(_prepare(watches), {"now": now, "soon": soon})
+        else:
+            values = [
+                adapt(soon if value is _SOON else now) if isinstance(value, Now) else value
+                for watch in watches
+                for value in watch.values
+            ]
+            cursor.execute(_join(watches), values)
+        row: Sequence[Any] = cursor.fetchone()
+    return row
+
+
+def _read_time(value: datetime | str) -> datetime:
+    """Converts a column. SQLite returns a time as text or without its zone."""
+    moment = datetime.fromisoformat(value) if isinstance(value, str) else value
+    return moment if moment.tzinfo else moment.replace(tzinfo=UTC)
+
+
+def _join(watches: Sequence[Watch]) -> str:
+    return f"SELECT {', '.join(column for watch in watches for column in watch.columns)}"
+
+
+@lru_cache(64)
+def _prepare(watches: tuple[Watch, ...]) -> PreparedStatement:
+    """Builds a statement whose only parameters are times, so its plan can use partial indexes."""
+    with connections[watches[0].using].cursor() as cursor:
         literals = [
-            "%(now)s::timestamptz"
+            f"%({'soon' if value is _SOON else 'now'})s::timestamptz"
             if isinstance(value, Now)
             else cursor.mogrify("%s", [value]).decode().replace("%", "%%")
             for watch in watches
             for value in watch.values
         ]
     return PreparedStatement(_join(watches).replace("%%", "%%%%") % tuple(literals))
-
-
-_groups: dict[tuple[str, float], _Group] = {}
-
-
-@contextmanager
-def watching(*queries: QuerySet[Any], seconds: float) -> Iterator[Watch]:
-    """Yields a watch on the queries.
-
-    They must share a database, and each needs an `order_by` that makes it use its index.
-    """
-    using = queries[0].db
-    subqueries = [rows.values("pk")[:1].query.get_compiler(using).as_sql() for rows in queries]
-    watch = Watch(
-        sql=" OR ".join(f"({sql}) IS NOT NULL" for sql, _ in subqueries),
-        values=[value for _, values in subqueries for value in values],
-        group=_groups.setdefault((using, seconds), _Group(using, seconds)),
-    )
-    watch.group.watches.add(watch)
-    try:
-        yield watch
-    finally:
-        watch.group.watches.discard(watch)
-
-
-def until_next_tick(seconds: float) -> float:
-    return seconds - time.monotonic() % seconds

@@ -139,8 +139,8 @@ def pytest_runtest_setup() -> None:
 
 @receiver(connection_created)
 def _allow_late_wakeups(connection: Any, **_: Any) -> None:
-    """Lets the outbox thread send its NOTIFY after a test, when pytest-django blocks queries."""
-    if threading.current_thread().name == "outbox-wakeup":
+    """Lets a wake-up send its NOTIFY after a test, when pytest-django blocks queries."""
+    if threading.current_thread().name == "wakeups":
         # pytest-django patches the class, so keep the real method on the instance.
         vars(connection)["ensure_connection"] = connection.ensure_connection
 

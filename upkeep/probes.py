@@ -229,7 +229,6 @@ def embedded_broker() -> None:
     Only our own code publishes to this broker, so a dead letter means that something is broken.
     """
     _require_one("broker")
-    _require_one("wakeup")
     close_old_connections()
     for worker in workers().values():
         if broker().depth(dead_queue(worker.queue)):

@@ -212,7 +212,7 @@ class User(AbstractBaseUser, PermissionsMixin):
                 name="accounts_user_suspended",
             ),
             models.Index(fields=["-id"], condition=Q(is_staff=True), name="accounts_user_staff"),
-            # Speeds up the relay, which polls every two seconds
+            # Speeds up the relay, which watches for these rows
             models.Index(
                 fields=["id"], condition=Q(unlocking=True), name="accounts_user_unlocking"
             ),

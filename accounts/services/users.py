@@ -1,6 +1,7 @@
 """Updates profiles and deletes accounts."""
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any, Unpack, cast
 
 from django.conf import settings
@@ -23,14 +24,14 @@ from accounts.services.auth.revocations import revoke
 from accounts.services.auth.sessions import check_own_password
 from accounts.services.profile_images import PROFILE_IMAGES, claim_profile_image
 from accounts.services.roles import require_other_administrator
-from common.database.transactions import atomic
+from common.database.transactions import alias, atomic, on_commit
 from common.errors import Invalid, NotFound
 from common.http.revocation import user_member
 from common.ids import new_id
 from common.privacy import require_privacy_enabled
 from grpc_services.domain.constants import POLICY_CHOICES
 from hydration.invalidate import Change, drop_after_commit, withhold_user
-from messaging import outbox
+from messaging import outbox, wakeup
 from messaging.events import UserDeleted, UserUpdated
 
 
@@ -75,6 +76,8 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
                 # The cached `locked` flag decides who may see the user's next tweet, so it must not
                 # be stale.
                 withhold_user(user_id)
+            else:  # for `accept_open_requests`; other writes of this table make no work
+                on_commit("accounts", partial(wakeup.wake, alias("accounts"), User._meta.db_table))
             columns["unlocking"] = not changes["locked"]
         if not changed_names.isdisjoint(POLICY_CHOICES):
             withhold_user(user_id)  # the next tweet takes its defaults from the cache

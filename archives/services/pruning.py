@@ -37,6 +37,7 @@ def _with_needless_files(now: datetime | Now) -> QuerySet[Job]:
     return Job.objects.filter(~selectors.NEEDS_FILES, has_files=True, due_at__lte=now)
 
 
+@periodic.every(ABANDONED_AFTER.total_seconds())
 @periodic.when(_expired, _with_needless_files)
 def prune_jobs() -> None:
     """Prunes one batch. The worker calls it, because the relay has no access to the storage."""

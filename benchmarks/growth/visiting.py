@@ -38,7 +38,7 @@ from media.services.claims import confirm_claims
 from messaging import periodic, relay
 from messaging.broker import broker
 from messaging.pairing import storage
-from messaging.watches import watching
+from messaging.watches import Watch
 from messaging.worker import workers
 from notifications.models import MailSetting, Push
 from notifications.services.mailing import mail_unread
@@ -318,8 +318,7 @@ def _list_periodic() -> list[str]:
 
 def _run_idle(path: str) -> None:
     if work := periodic.list_work(path):
-        with watching(*work, seconds=1.0) as watch:
-            watch.has_work()
+        Watch(*work).has_work()
     import_string(path)()
 
 

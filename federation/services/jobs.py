@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from django.utils import timezone
 
 from common.observability.metrics import FEDERATION_BACKLOG, FEDERATION_HOSTS, FEDERATION_WAIT
-from federation.models import Job, SiteState
+from federation.models import Job
 from federation.selectors import health
 from federation.services import lanes, site
 from messaging import periodic
@@ -66,9 +66,8 @@ def fill_profiles_and_threads() -> None:
     _run(Job.FILL)
 
 
-@periodic.when(lambda now: SiteState.objects.exclude(id=SiteState.ID).order_by("id"))
+@periodic.every(periodic.GAUGE_SECONDS)
 def measure_federation() -> None:
-    """Sets the gauges. Its query never has a row, so it runs once in `periodic.IDLE_SECONDS`."""
     gauges = (
         (FEDERATION_BACKLOG, health.count_backlogs()),
         (FEDERATION_WAIT, health.measure_waits()),

@@ -10,12 +10,14 @@ from common.redis.commands import run, run_all
 from feed.announcing import announce_changed
 from feed.fanout import slices
 from feed.storage import writes
+from messaging import periodic
 
 _PULLED_KEY = "pulled"
 # Versions up to 0.5.0 drop the timelines twice, and store the time of the first drop in this key.
 _FIRST_DROP_KEY = "dropped:{pulled}"
 
 
+@periodic.every(60)
 def drop_incomplete_timelines() -> None:
     """Drops the incomplete timelines, so that they are rebuilt when they are next read.
 

@@ -32,9 +32,9 @@ def _measure(rows: QuerySet[Media]) -> int:
     return int(rows.aggregate(size=Sum(_SIZE, default=0))["size"])
 
 
-@periodic.when(lambda now: Media.objects.filter(id=0).order_by("id"))
+@periodic.every(60)
 def evict_oldest() -> None:
-    """Enforces `FEDERATION_MEDIA_GB`. Its query never has a row, so it runs once a minute."""
+    """Enforces `FEDERATION_MEDIA_GB`."""
     max_bytes = settings.FEDERATION_MEDIA_GB * GIGABYTE
     if measure_bytes() > max_bytes / 2:
         # Videos may fill only half, so that a few of them do not displace all images. A short

@@ -3,8 +3,6 @@
 from functools import cache
 from typing import TYPE_CHECKING
 
-from django.db.models import QuerySet
-
 from media.models import LinkPreview
 from messaging import periodic
 
@@ -12,15 +10,14 @@ if TYPE_CHECKING:
     from media.services.link_fetcher import Fetcher
 
 
-def _unfinished() -> QuerySet[LinkPreview]:
-    return LinkPreview.objects.filter(due_at__isnull=False).order_by("due_at")
-
-
 @periodic.high_frequency
-@periodic.when(lambda now: _unfinished())
-def fetch_previews() -> None:
-    if _unfinished().exists():
-        _fetcher().run()
+@periodic.when(lambda now: LinkPreview.objects.filter(due_at__lte=now).order_by("due_at"))
+def fetch_previews() -> bool:
+    """Fetches the due previews. Returns whether downloads are still in progress."""
+    if not LinkPreview.objects.filter(due_at__isnull=False).exists():
+        return False
+    _fetcher().run()
+    return not _fetcher().is_idle
 
 
 @cache

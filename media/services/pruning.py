@@ -51,6 +51,7 @@ def _removed(now: datetime | Now) -> QuerySet[Media]:
     return due_rows.order_by("unused_since")
 
 
+@periodic.every(ABANDONED_AFTER.total_seconds())
 @periodic.when(_unused, _removed)
 def prune_media() -> None:
     """Prunes one batch. The worker calls it, because the relay has no access to the storage.

@@ -22,9 +22,11 @@ from common.database.single_rows import execute_prepared
 from common.database.transactions import alias, execute, on_commit
 from common.errors import OUTAGES, Unavailable
 from common.resilience.backoff import waits
-from messaging import loop_health, watches
+from messaging import loop_health, wakeup
 from messaging.broker import Message, dead_queue
 from messaging.models import QueuedMessage
+from messaging.watcher import watching
+from messaging.watches import TICK_SECONDS, Watch
 from messaging.worker import Delivery, Worker, workers
 
 # Moves pending events from the outbox into the queues. `bindings` maps each queue to its routing
@@ -86,6 +88,7 @@ class InProcessBroker:
     def __init__(self) -> None:
         embedded_backends.register("broker", self)
         self._arrivals: dict[str, _Arrivals] = {}
+        self._has_consumers = False
 
     def declare(self, workers: Sequence[Worker]) -> None:
         pass
@@ -127,10 +130,11 @@ class InProcessBroker:
         return len(deliveries)
 
     def consume(self, worker: Worker, stop: threading.Event) -> None:
-        queued_messages = self._queue(worker.queue).order_by("id")
-        with watches.watching(queued_messages, seconds=watches.TICK_SECONDS) as watch:
-            # The watch notices messages that other processes add, such as requeued dead letters.
-            watch.subscribe(self._arrivals_in(worker.queue).announce, stop)
+        self._has_consumers = True
+        # The watch notices messages that other processes add, such as requeued dead letters.
+        watch = Watch(self._queue(worker.queue).order_by("id"))
+        announce = self._arrivals_in(worker.queue).announce
+        with watching(watch, announce, stop, tick_seconds=TICK_SECONDS):
             self._consume(worker, stop)
 
     def _consume(self, worker: Worker, stop: threading.Event) -> None:
@@ -184,7 +188,7 @@ class InProcessBroker:
             .values_list("id", flat=True)[:limit]
         )
         count = QueuedMessage.objects.filter(id__in=list(ids)).update(queue=worker.queue)
-        self._arrivals_in(worker.queue).announce()
+        self._wake(worker.queue)
         return count
 
     def close(self) -> None:
@@ -199,7 +203,12 @@ class InProcessBroker:
         for queue, *columns in rows:
             by_queue[queue].append(_delivery(*columns))
         for queue, deliveries in by_queue.items():
-            self._arrivals_in(queue).announce(deliveries)
+            self._wake(queue, deliveries)
+
+    def _wake(self, queue: str, deliveries: Sequence[Delivery] = ()) -> None:
+        self._arrivals_in(queue).announce(deliveries)
+        if not self._has_consumers:  # this is a command, beside the server
+            wakeup.wake(alias("messaging"), QueuedMessage._meta.db_table)
 
     def _arrivals_in(self, queue: str) -> _Arrivals:
         return self._arrivals.get(queue) or self._arrivals.setdefault(queue, _Arrivals())

@@ -90,6 +90,7 @@ def _expired_actions(now: datetime | Now) -> QuerySet[Action]:
     return actions.filter(ends_at__lte=now).order_by("ends_at")
 
 
+@periodic.every(periodic.GAUGE_SECONDS)
 @periodic.when(lambda now: Action.objects.exclude(due_at=None).order_by("due_at"), _expired_actions)
 def enforce_due_actions() -> None:
     """Retries the due actions, lifts the expired actions, and measures the waiting times."""

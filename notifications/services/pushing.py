@@ -11,11 +11,13 @@ if TYPE_CHECKING:
 
 
 @periodic.high_frequency
-@periodic.when(lambda now: Push.objects.order_by("due_at"))
-def send_pushes() -> None:
-    """Runs the sender unless the table is empty. A push keeps its row until it has a result."""
-    if Push.objects.exists():
-        _sender().run()
+@periodic.when(lambda now: Push.objects.filter(due_at__lte=now).order_by("due_at"))
+def send_pushes() -> bool:
+    """Sends the due pushes. Returns whether requests are still in progress."""
+    if not Push.objects.exists():  # a push keeps its row until it has a result
+        return False
+    _sender().run()
+    return not _sender().is_idle
 
 
 @cache

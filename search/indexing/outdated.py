@@ -21,6 +21,7 @@ from common.ids import created_at, first_id_at
 from common.observability.metrics import SITE_MISMATCHES
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
+from messaging import periodic
 from messaging.pairing.rules import Mismatch
 from search.index import CREATED_VERSION, index
 from search.indexing import pairing, routing
@@ -48,13 +49,14 @@ _BACKFILL_CURSOR_KEY = "search:filled"
 _OVERLAP = timedelta(minutes=5)
 
 
-def rewrite_outdated() -> None:
-    """Brings outdated documents up to date. The search worker calls this periodically.
+@periodic.every(60)
+def rewrite_outdated() -> bool:
+    """Brings outdated documents up to date. Returns whether it waits for the index to exist.
 
     If the process is killed, another process continues later.
     """
     if not cache.add(_LOCK_KEY, 1, _CHECK_INTERVAL_SECONDS):
-        return
+        return False
     try:
         # The index must belong to this site, because documents without a tweet get tombstones.
         pairing.require()
@@ -63,7 +65,7 @@ def rewrite_outdated() -> None:
         # after it is created.
         if index().read_site_id() is None:
             cache.delete(_LOCK_KEY)
-            return
+            return True
         _rewrite_documents()
         _compare_new_tweets()
     except Mismatch as mismatch:
@@ -72,6 +74,7 @@ def rewrite_outdated() -> None:
     except Unavailable:
         cache.delete(_LOCK_KEY)  # services restart during an upgrade: the next call continues
         raise
+    return False
 
 
 def _backfill_restricted() -> None:

@@ -88,7 +88,7 @@ django.setup()
 from common import embedded_backends
 from twitter_project import startup
 def count():
-    print([embedded_backends.count(name) for name in ("wakeup", "broker", "search")])
+    print([embedded_backends.count(name) for name in ("broker", "search")])
 startup.count = count
 settings.BACKGROUND_THREADS = ["twitter_project.startup.count"]
 startup.start()
@@ -102,4 +102,4 @@ def test_threads_that_connect_at_once_share_one_embedded_redis() -> None:
 def test_each_embedded_part_exists_once_before_a_loop_starts(tmp_path: Path) -> None:
     environment = {**EMBEDDED_BACKENDS_ENV, "DATA_DIR": str(tmp_path)}
 
-    assert run("-c", _COUNT_PARTS, environment=environment).stdout == "[1, 1, 1]\n"
+    assert run("-c", _COUNT_PARTS, environment=environment).stdout == "[1, 1]\n"

@@ -13,7 +13,6 @@ import pytest
 from django.conf import settings
 
 from deploy.stack import lifecycle
-from messaging import wakeup
 from tests.stack.conftest import NAME, PORT, REDIS_DB, Stack, command
 from tests.support.commands import ROOT, run
 from tests.support.conditions import eventually
@@ -99,15 +98,13 @@ def test_all_processes_but_the_relay_share_pgbouncers_connections(stack: Stack) 
     pooled = {(server["database"], server["remote_pid"]) for server in servers}
     databases = {database for database, _ in last_queries}
     unpooled = last_queries.keys() - pooled
-    # The relay opens such a connection when a periodic function first writes an event.
-    waking = {one for one in unpooled if last_queries[one] == f"NOTIFY {wakeup.CHANNEL}"}
+    # The relay opens such a connection when a periodic function first makes work.
+    waking = {one for one in unpooled if last_queries[one].startswith("NOTIFY ")}
     assert len(waking) == len({database for database, _ in waking})
-    # The relay's: one for each database, and one for each of its periodic functions.
+    # The relay's: one for each periodic function, and for each database its own and a watcher's.
     direct = Counter(database for database, _ in unpooled - waking)
     assert direct.keys() == databases
-    # A thread watches each database with such functions, and one more the frequent ones of tweets.
-    watching = sum(count > 1 for count in direct.values()) + 1
-    assert direct.total() == len(databases) + sum(map(len, settings.PERIODIC.values())) + watching
+    assert direct.total() == 2 * len(databases) + sum(map(len, settings.PERIODIC.values()))
     assert databases == {database for database, _ in pooled}
     assert all(modes[database] == "transaction" for database in databases)
     assert max(Counter(database for database, _ in pooled).values()) <= POOL_SIZE

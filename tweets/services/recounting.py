@@ -34,7 +34,7 @@ EVENTS_PER_STEP = 1000
 _ROUTING_KEYS = [event.routing_key for event in (TweetCreated, TweetDeleted, TweetImported)]
 
 
-@periodic.when(lambda now: Recount.objects.filter(due_at__lte=now))
+@periodic.when(lambda now: Recount.objects.filter(due_at__lte=now).order_by("due_at"))
 def recount_tweets() -> None:
     """Runs a few steps, unless another process has the lease. A crash repeats one step.
 

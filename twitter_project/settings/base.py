@@ -88,8 +88,6 @@ STATIC_ROOT: Path | None = None
 # otherwise two threads could race and create a backend twice. The embedded Redis is created when
 # its module is imported.
 EMBEDDED_PARTS: list[str] = []
-if EMBEDDED_DATABASE:
-    EMBEDDED_PARTS.append("messaging.wakeup.backend")
 if not RABBITMQ_URL:
     EMBEDDED_PARTS.append("messaging.broker.broker")
 if not ELASTICSEARCH_URL and "search" in SERVICES:

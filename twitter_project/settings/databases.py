@@ -98,10 +98,3 @@ DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 # and the workers. One-off management commands have no deadline.
 DATABASE_DEADLINE_SECONDS: float = read_seconds("DATABASE_DEADLINE_SECONDS", 5.0)
 DATABASE_PATIENCE_SECONDS: float = read_seconds("DATABASE_PATIENCE_SECONDS", 30.0)
-
-# How a commit wakes the outbox relay.
-OUTBOX_WAKEUP = {
-    "BACKEND": "messaging.wakeup.InProcessWakeup"
-    if EMBEDDED_DATABASE
-    else "messaging.wakeup.PostgresWakeup"
-}

@@ -65,7 +65,34 @@ PRUNES: dict[str, list[str]] = {
     "moderation": ["moderation.services.pruning.prune_reports"],
     "web": ["web.visitors.prune_sessions"],
 }
-# The relay calls these every few seconds, each in a thread of its own.
+# A commit that inserts or updates a row in one of these tables wakes the loops that watch it. Other
+# watched tables are written often and rarely hold new work, so their loops wait for the next poll.
+WORK_TABLES = {
+    "accounts_alert",
+    "accounts_broadcast",
+    "accounts_domainchange",
+    "accounts_filter",
+    "accounts_move",
+    "accounts_mute",
+    "accounts_queuedmail",
+    "accounts_resetrequest",
+    "accounts_revocation",
+    "archives_job",
+    "federation_lane",
+    "federation_pollupdate",
+    "media_linkpreview",
+    "media_media",
+    "messaging_refusedmessage",
+    "moderation_action",
+    "notifications_push",
+    "notifications_request",
+    "notifications_subscription",
+    "tweets_autodeletion",
+    "tweets_draft",
+    "tweets_openpoll",
+    "tweets_recount",
+}
+# The relay calls these when they have work, each in a thread of its own: see `messaging.periodic`.
 PERIODIC: dict[str, list[str]] = {
     "moderation": ["moderation.services.enforcing.enforce_due_actions"],
     "notifications": [

@@ -4,8 +4,7 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from common.database.transactions import alias
-from messaging import relay, wakeup
+from messaging import relay
 
 
 @contextmanager
@@ -18,6 +17,5 @@ def relay_running() -> Iterator[None]:
         yield
     finally:
         stop.set()
-        wakeup.wake(alias("tweets"))
         thread.join(10)
         assert not thread.is_alive()

@@ -130,7 +130,8 @@ def test_the_job_of_the_worker_refuses_this_machine(
 
     with closing(previewing._fetcher()._client):
         try:
-            wait_until(lambda: previewing.fetch_previews() or not LinkPreview.objects.get().due_at)
+            wait_until(lambda: not previewing.fetch_previews())
+            assert LinkPreview.objects.get().due_at is None
         finally:
             previewing._fetcher.cache_clear()
 

@@ -11,7 +11,8 @@ from django.test import TestCase
 from common.database.transactions import atomic, execute
 from deploy.local.conditions import wait_until
 from feed.fanout import deliver
-from messaging import loop_health, watches
+from messaging import loop_health, watcher
+from messaging.backends import in_process
 from messaging.backends.in_process import InProcessBroker, _Arrivals
 from messaging.broker import broker, dead_queue
 from messaging.models import OutboxEvent, QueuedMessage
@@ -30,7 +31,8 @@ pytestmark = pytest.mark.embedded
 @pytest.fixture
 def embedded(transactional_db, monkeypatch):
     """No tick ends, so only the broker wakes a consumer."""
-    monkeypatch.setattr(watches, "TICK_SECONDS", 1e9)
+    monkeypatch.setattr(in_process, "TICK_SECONDS", 1e6)
+    monkeypatch.setattr(watcher, "POLL_SECONDS", 1e6)
     return InProcessBroker() if is_real() else broker()
 
 
@@ -106,12 +108,13 @@ def test_a_message_stays_stored_during_an_outage(embedded, recorder):
 
 
 def test_a_consumer_finds_the_message_of_another_process(embedded, recorder, monkeypatch):
-    monkeypatch.setattr(watches, "TICK_SECONDS", 0.05)
+    monkeypatch.setattr(in_process, "TICK_SECONDS", 0.05)
+    of_a_command = InProcessBroker()
     with consuming(embedded, recorder.worker):
-        QueuedMessage.objects.create(
-            queue=recorder.worker.queue, routing_key="tweet.liked", body=message(1).body
-        )
-    assert recorder.handled == [1]
+        for number in (1, 2, 3):  # the first checks may find a message without a wake-up
+            of_a_command.publish([message(number)])
+            wait_until(lambda: not embedded.depth(recorder.worker.queue))
+    assert recorder.handled == [1, 2, 3]
 
 
 def test_each_bound_queue_gets_the_oldest_events_unchanged(embedded):

@@ -18,6 +18,7 @@ failures: list[Exception] = []
 calls: list[None] = []
 
 
+@periodic.every(0.01)
 def call() -> None:
     calls.append(None)
     if failures:
@@ -25,8 +26,9 @@ def call() -> None:
 
 
 @periodic.high_frequency
-def call_punctually() -> None:
+def never_finish() -> bool:
     call()
+    return True
 
 
 @pytest.fixture
@@ -51,10 +53,10 @@ def test_a_function_is_called_again_and_again() -> None:
 
 
 @pytest.mark.usefixtures("listed")
-def test_a_punctual_function_has_a_shorter_pause(
+def test_an_unfinished_function_is_called_after_its_tick(
     settings: Settings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    settings.PERIODIC = {"accounts": [f"{__name__}.call_punctually"]}
+    settings.PERIODIC = {"accounts": [f"{__name__}.never_finish"]}
     monkeypatch.setattr(periodic, "TICK_SECONDS", 3600)
     monkeypatch.setattr(periodic, "FAST_TICK_SECONDS", 0.01)
     with relay_running():

@@ -1,5 +1,3 @@
-import os
-import socket
 import threading
 from contextlib import suppress
 from dataclasses import replace
@@ -13,11 +11,10 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 from django.utils import timezone
 
 from common.database import transactions
-from common.database.transactions import alias
-from common.errors import OUTAGES, Unavailable
+from common.errors import Unavailable
 from common.ids import new_id
 from deploy.local.conditions import wait_until
-from messaging import loop_health, relay, wakeup
+from messaging import loop_health, relay, wakeup, watcher
 from messaging.backlog import Backlog
 from messaging.broker import Message, broker
 from messaging.codec import encode
@@ -31,8 +28,8 @@ from tests.support.servers.relays import relay_running
 
 @pytest.fixture
 def relaying(transactional_db, monkeypatch, empty_queues):
-    """A running relay whose timer is slow, so that only a wake-up makes it publish."""
-    monkeypatch.setattr(relay, "TIMER_SECONDS", 60.0)
+    """A running relay whose poll never comes, so that only a wake-up makes it publish."""
+    monkeypatch.setattr(watcher, "POLL_SECONDS", 1e6)
     with relay_running():
         yield
 
@@ -48,7 +45,6 @@ def test_the_relay_publishes_between_two_batches_of_pruning(
 ):
     monkeypatch.setattr(transactions, "PRUNE_BATCH_SIZE", 10)
     monkeypatch.setattr(relay, "PRUNE_BATCH_SECONDS", 0.01)
-    monkeypatch.setattr(relay, "TIMER_SECONDS", 0.01)
     publish_all(50)
     OutboxEvent.objects.update(published_at=timezone.now() - EVENT_RETENTION - timedelta(minutes=1))
     old = OutboxEvent.objects.filter(published_at__lt=timezone.now() - EVENT_RETENTION)
@@ -69,7 +65,7 @@ def test_the_relay_publishes_between_two_batches_of_pruning(
 def test_pruning_does_not_pause_after_a_full_batch(transactional_db, monkeypatch, empty_queues):
     monkeypatch.setattr(transactions, "PRUNE_BATCH_SIZE", relay.FULL_PRUNE_BATCH_SIZE)
     monkeypatch.setattr(relay, "PRUNE_BATCH_SECONDS", 60.0)
-    monkeypatch.setattr(relay, "TIMER_SECONDS", 60.0)
+    monkeypatch.setattr(watcher, "POLL_SECONDS", 1e6)
     publish_all(relay.FULL_PRUNE_BATCH_SIZE + 1)
     OutboxEvent.objects.update(published_at=timezone.now() - EVENT_RETENTION - timedelta(minutes=1))
 
@@ -115,7 +111,6 @@ def test_refused_messages_are_published_to_their_queue_only(
 
     publish_by(publish, monkeypatch)
     monkeypatch.setattr(relay, "RETRY_REFUSED_SECONDS", 0.01)
-    monkeypatch.setattr(relay, "TIMER_SECONDS", 0.01)
     publish_all(2)
     ids = [str(id) for id in OutboxEvent.objects.values_list("id", flat=True).order_by("id")]
     with relay_running():
@@ -131,6 +126,16 @@ def test_a_commit_wakes_the_relay(relaying):
     for _ in range(3):  # the relay's start may find the first one
         publish_all(1)
         wait_until(lambda: not OutboxEvent.objects.pending().exists(), seconds=10)
+
+
+def test_the_poll_finds_an_event_without_a_wake_up(transactional_db, monkeypatch, empty_queues):
+    monkeypatch.setattr(watcher, "POLL_SECONDS", 0.2)
+    with relay_running():
+        for _ in range(3):  # the relay's start may find the first one
+            OutboxEvent.objects.create(
+                id=new_id(), routing_key="tweet.deleted", body=encode(deleted()), created_at=AT
+            )
+            wait_until(lambda: not OutboxEvent.objects.pending().exists(), seconds=10)
 
 
 def test_a_deferred_wake_up_survives_an_error(relaying):
@@ -156,13 +161,11 @@ def test_the_relay_stops_while_events_keep_coming(transactional_db, monkeypatch,
 
 @pytest.mark.real
 def test_wake_ups_continue_after_the_notifying_connection_is_closed(relaying):
-    of_another_process = wakeup.PostgresWakeup()
-
     def publish_elsewhere() -> None:
         OutboxEvent.objects.create(
             id=new_id(), routing_key="tweet.deleted", body=encode(deleted()), created_at=AT
         )
-        of_another_process.wake(USING)
+        wakeup._notifier.add((USING, wakeup.OUTBOX))  # without the wake-up within this process
 
     def cut() -> bool:
         with connection.cursor() as cursor:
@@ -222,7 +225,7 @@ def database_down(transactional_db, monkeypatch, settings):
 def test_a_database_that_is_down_does_not_stop_the_relay_of_the_others(
     monkeypatch, caplog, empty_queues, database_down
 ):
-    monkeypatch.setattr(relay, "TIMER_SECONDS", 60.0)
+    monkeypatch.setattr(watcher, "POLL_SECONDS", 1e6)
     with relay_running():
         for _ in range(3):
             publish_all(1)
@@ -260,36 +263,3 @@ def test_an_unexpected_error_with_one_database_ends_the_relay(
     # The relay does not wait for its other loops, whose rows would reach a later test.
     started = set(threading.enumerate()) - others
     wait_until(lambda: not any(thread.is_alive() for thread in started))
-
-
-@pytest.mark.real
-@pytest.mark.django_db(transaction=True)
-def test_the_first_wait_returns_at_once():
-    """Notifications from before the LISTEN are lost, so the relay must check the outbox."""
-    wakeup.PostgresWakeup().wait(alias("tweets"), timeout=-1)  # select would refuse it
-
-
-@pytest.mark.real
-@pytest.mark.django_db(transaction=True)
-def test_a_broken_listening_connection_is_an_outage_and_replaced():
-    listening, using = wakeup.PostgresWakeup(), alias("tweets")
-    listening.wait(using, timeout=0)
-    with socket.socket(fileno=os.dup(connections[using].connection.fileno())) as wire:
-        wire.shutdown(socket.SHUT_RDWR)
-
-    with pytest.raises(OUTAGES):
-        listening.wait(using, timeout=5)
-
-    listening.wait(using, timeout=0)
-
-
-@pytest.mark.real
-@pytest.mark.django_db(transaction=True)
-def test_a_relay_in_the_writers_process_is_woken_without_a_notify():
-    own, threads = wakeup.PostgresWakeup(), set(threading.enumerate())
-    own.wait(USING, timeout=0)
-
-    own.wake(USING)
-
-    assert set(threading.enumerate()) <= threads  # a thread would send the NOTIFY
-    assert own.wait(USING, timeout=0)

@@ -1,55 +1,72 @@
 """Loops learn of their work by one statement."""
 
-import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
 import pytest
-from django.db.models import Func
+from django.apps import apps
+from django.conf import settings
 from django.utils import timezone
 
-from common.database.transactions import atomic, execute
-from deploy.local.conditions import wait_until
 from messaging import periodic
-from messaging.watches import FAST_TICK_SECONDS, TICK_SECONDS, Now, watching
+from messaging.watches import Now, State, Watch, check
 from messaging.worker import workers
+from tests.support.commands import run
 from tweets.models import OpenPoll
 
 pytestmark = pytest.mark.embedded
 
-LONG = 1e9  # seconds of a tick that never ends
-SHORT = 1e-6
-
-calls: list[int] = []
-
-
-@periodic.when(lambda now: OpenPoll.objects.filter(expires_at__lte=now))
-def count_polls() -> None:
-    calls.append(OpenPoll.objects.count())
+DUE_POLLS = OpenPoll.objects.filter(expires_at__lte=Now()).order_by("expires_at")
+_LIST_WATCHED_TABLES = """
+from messaging import periodic, worker
+paths = periodic.paths() + [path for one in worker.workers().values() for path in one.periodic]
+print(*{rows.model._meta.db_table for path in paths for rows in periodic.list_work(path)})
+"""
+_EVERY_JOB = {"FEDERATION": "open", "SITE_URL": "https://club.example"}
 
 
-def test_the_watches_of_a_tick_share_one_statement(
+def test_the_watches_of_a_check_share_one_statement(
     db: None, django_assert_num_queries: Callable[..., Any]
 ) -> None:
     OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now())
     first, second = OpenPoll.objects.filter(tweet_id=1), OpenPoll.objects.filter(tweet_id=2)
-    with (
-        watching(first, seconds=LONG) as with_rows,
-        watching(second, seconds=LONG) as without,
-        watching(second, first, seconds=LONG) as either,
-        django_assert_num_queries(1),
-    ):
-        assert [one.has_work() for one in (with_rows, without, either)] == [True, False, True]
+    watches = [Watch(first), Watch(second), Watch(second, DUE_POLLS), Watch(second, first)]
+
+    with django_assert_num_queries(1):
+        states = check(watches, ahead_seconds=30)
+
+    assert [state.has_work for state in states] == [True, False, True, True]
 
 
-def test_now_is_the_time_of_each_tick(db: None) -> None:
-    due = OpenPoll.objects.filter(expires_at__lte=Now() - timedelta(hours=1))
-    with watching(due, seconds=SHORT) as watch:
-        OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now() - timedelta(minutes=59))
-        assert not watch.has_work()
-        OpenPoll.objects.update(expires_at=timezone.now() - timedelta(hours=1))
-        assert watch.has_work()
+def test_now_is_the_time_of_each_check(db: None) -> None:
+    watch = Watch(OpenPoll.objects.filter(expires_at__lte=Now() - timedelta(hours=1)))
+    OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now() - timedelta(minutes=59))
+    assert not watch.has_work()
+
+    OpenPoll.objects.update(expires_at=timezone.now() - timedelta(hours=1))
+
+    assert watch.has_work()
+
+
+def test_a_check_sees_when_the_next_row_is_due(db: None) -> None:
+    for hours in (2, 1):
+        OpenPoll.objects.create(tweet_id=hours, expires_at=timezone.now() + timedelta(hours=hours))
+
+    [near], [far] = (check([Watch(DUE_POLLS)], ahead_seconds=seconds) for seconds in (30, 9000))
+
+    assert near == State(has_work=False, due_in_seconds=None)
+    assert far == State(has_work=False, due_in_seconds=pytest.approx(3600, abs=60))
+
+
+def test_a_row_that_must_age_first_is_not_due_at_its_own_time(db: None) -> None:
+    """Otherwise the watcher would check without a pause until the row is old enough."""
+    old_polls = OpenPoll.objects.filter(expires_at__lte=Now() - timedelta(hours=1))
+    OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now() - timedelta(minutes=50))
+
+    states = check([Watch(old_polls.order_by("expires_at"))], ahead_seconds=3600)
+
+    assert states == [State(has_work=False, due_in_seconds=None)]
 
 
 def test_no_job_has_work_on_an_empty_site(db: None) -> None:
@@ -57,81 +74,28 @@ def test_no_job_has_work_on_an_empty_site(db: None) -> None:
     unwatched = []
     for path in paths:
         if work := periodic.list_work(path):
-            with watching(*work, seconds=SHORT) as watch:
-                assert not watch.has_work(), path
+            assert not Watch(*work).has_work(), path
         else:
             unwatched.append(path.rpartition(".")[2])
     assert sorted(unwatched) == ["drop_incomplete_timelines", "rewrite_outdated"]  # they ask Redis
 
 
-def test_a_job_is_called_at_first_while_it_has_work_and_once_after(
-    transactional_db: None,
-) -> None:
-    calls.clear()
-    path = f"{__name__}.count_polls"
-    with watching(*periodic.list_work(path), seconds=SHORT) as watch:
-        job = periodic.Job(path, watch)
-        for change in (
-            lambda: None,
-            lambda: OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now()),
-            OpenPoll.objects.all().delete,
-        ):
-            change()
-            job.run_once()
-            job.run_once()
-    assert calls == [0, 1, 1, 0]
+@pytest.mark.system
+def test_only_work_that_can_wait_depends_on_the_poll() -> None:
+    command = ("manage.py", "shell", "--no-imports", "-c", _LIST_WATCHED_TABLES)
 
+    watched_tables = set(run(*command, environment=_EVERY_JOB).stdout.split())
 
-@pytest.fixture
-def stop(transactional_db: None) -> Iterator[threading.Event]:
-    others, stop = set(threading.enumerate()), threading.Event()
-    yield stop
-    stop.set()
-    wait_until(lambda: set(threading.enumerate()) <= others)
-
-
-def test_a_loop_without_work_is_woken_only_to_stop(stop: threading.Event) -> None:
-    idle, busy = threading.Event(), threading.Event()
-    OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now())
-    with (
-        watching(OpenPoll.objects.filter(tweet_id=2), seconds=TICK_SECONDS) as without,
-        watching(OpenPoll.objects.filter(tweet_id=1), seconds=TICK_SECONDS) as with_rows,
-    ):
-        without.subscribe(idle.set, stop)
-        with_rows.subscribe(busy.set, stop)
-        wait_until(busy.is_set)
-        assert not idle.is_set()
-
-        stop.set()
-        wait_until(idle.is_set)
-
-
-def test_an_idle_job_is_woken_for_its_work(
-    stop: threading.Event, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    calls.clear()
-    monkeypatch.setattr(periodic, "TICK_SECONDS", 0.05)
-    monkeypatch.setattr(periodic, "IDLE_SECONDS", 3600)
-    threading.Thread(target=periodic.run, args=(f"{__name__}.count_polls", stop)).start()
-    wait_until(lambda: calls)
-
-    OpenPoll.objects.create(tweet_id=1, expires_at=timezone.now())
-
-    wait_until(lambda: 1 in calls)
-
-
-def test_a_failing_statement_wakes_the_loops(stop: threading.Event) -> None:
-    woken = threading.Event()
-    failing = OpenPoll.objects.filter(tweet_id=Func("tweet_id", function="no_such_function"))
-    with watching(failing, seconds=FAST_TICK_SECONDS) as watch:
-        watch.subscribe(woken.set, stop)
-        wait_until(woken.is_set)
-
-
-@pytest.mark.real
-def test_a_locked_table_wakes_the_loops(stop: threading.Event) -> None:
-    woken = threading.Event()
-    with watching(OpenPoll.objects.all(), seconds=0.05) as watch, atomic("tweets"):
-        execute("tweets", "LOCK TABLE tweets_openpoll", [])
-        watch.subscribe(woken.set, stop)
-        wait_until(woken.is_set)
+    assert {model._meta.db_table for model in apps.get_models()} >= settings.WORK_TABLES
+    assert watched_tables - settings.WORK_TABLES == {
+        "accounts_user",  # `update_profile` sends this wake-up itself
+        # Their work is due minutes or days after the write.
+        "federation_actor",
+        "notifications_mailsetting",
+        "tweets_remotetweet",
+        # Only earlier releases leave work in these.
+        "media_linkuse",
+        "notifications_notification",
+        "tweets_completion",
+        "tweets_tweet",
+    }

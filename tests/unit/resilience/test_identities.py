@@ -17,7 +17,7 @@ from common.database.transactions import alias
 from deploy.local.conditions import wait_until
 from messaging import periodic
 from messaging.models import OutboxEvent
-from messaging.watches import watching
+from messaging.watches import Watch
 from moderation.roles import create_group
 from tests.support.factories import PASSWORD
 from tests.support.rollback import rolled_back
@@ -124,13 +124,13 @@ def test_an_expiry_may_die_at_any_statement(provider: SmallProvider) -> None:
 
 def test_the_watch_has_work_only_while_an_identity_is_due(provider: SmallProvider) -> None:
     join(provider)
-    with watching(*periodic.list_work(JOB), seconds=1e-6) as watch:
-        stay_away(days=30, minutes=-1)
-        assert not watch.has_work()
-        stay_away(days=30, minutes=1)
-        assert watch.has_work()
-        services.expire_identities()
-        assert not watch.has_work()
+    watch = Watch(*periodic.list_work(JOB))
+    stay_away(days=30, minutes=-1)
+    assert not watch.has_work()
+    stay_away(days=30, minutes=1)
+    assert watch.has_work()
+    services.expire_identities()
+    assert not watch.has_work()
 
 
 @pytest.mark.usefixtures("transactional_db", "empty_queues")

@@ -1,10 +1,7 @@
 """Frequent reads are built once, and PostgreSQL plans them once."""
 
-import subprocess
-import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -17,10 +14,7 @@ from accounts.models import User
 from common.database.queries import Param, PreparedStatement, fetch, find_row, to_sql
 from common.postgresql.base import DatabaseWrapper
 from common.postgresql.prepared import MAX_STATEMENTS
-from deploy.local import ports
-from deploy.local.conditions import wait_until
-from deploy.stack import pgbouncer
-from tests.support.plugins.programs import need_default_servers, require_program
+from tests.support.servers.poolers import pgbouncer_running
 
 AWKWARD = "it's 100% %(id)s \\ $1"
 NEXT = PreparedStatement("SELECT %(number)s + 1")
@@ -107,15 +101,7 @@ def test_a_read_survives_a_reset_or_a_migration(cursor: Any, change: str) -> Non
 @pytest.mark.real
 @pytest.mark.system
 def test_nothing_is_left_in_the_sessions_of_a_pooler(db: None) -> None:
-    need_default_servers()
-    port = ports.find_free()
-    with ExitStack() as stack:
-        folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        pgbouncer.configure(folder, port)
-        command = [require_program("pgbouncer"), folder / "pgbouncer.ini"]
-        pooler = stack.enter_context(subprocess.Popen(command, stderr=subprocess.DEVNULL))
-        stack.callback(pooler.kill)
-        wait_until(lambda: ports.accepts_connections(port))
+    with pgbouncer_running() as port, ExitStack() as stack:
         pooled = DatabaseWrapper(settings.DATABASES["default"] | {"PORT": port})
         cursor = stack.enter_context(closing(pooled)).cursor()
 
