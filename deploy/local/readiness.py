@@ -95,7 +95,7 @@ def wait_for_relay(relay: Process) -> None:
 
         cursor.execute(
             "INSERT INTO messaging_outboxevent (id, routing_key, body, created_at)"
-            " VALUES (%s, 'tests.asked', '{}', now())",
+            " VALUES (%s, 'tests.asked', '{}', now()); NOTIFY outbox",
             [event_id],
         )
         relay.wait_until(is_published)

@@ -58,7 +58,8 @@ class Scheduled:
     def make_due_in(self, seconds: float) -> None:
         self.time = now() + timedelta(seconds=seconds)
         change = "UPDATE tweets_draft SET scheduled_at = %s, due_at = %s WHERE parts::text ~ %s"
-        self._query(f"{change} RETURNING id", self.time, self.time, self._word)
+        wake_up = "NOTIFY tweets_draft"
+        self._query(f"{wake_up}; {change} RETURNING id", self.time, self.time, self._word)
 
     def find_posted(self) -> list[tuple[str, datetime]]:
         rows = "SELECT content, created_at FROM tweets_tweet WHERE content ~ %s"

@@ -94,7 +94,7 @@ def publish(system: System, tweets_db: Query) -> Callable[[int], set[int]]:
 
     def publish(count: int) -> set[int]:
         rows = tweets_db(
-            "INSERT INTO messaging_outboxevent (id, routing_key, body, created_at)"
+            "NOTIFY outbox; INSERT INTO messaging_outboxevent (id, routing_key, body, created_at)"
             " SELECT %s + n, %s, '{}', now() FROM generate_series(1, %s) AS n RETURNING id",
             new_id(),
             ROUTING_KEY,
@@ -140,12 +140,17 @@ def test_a_relay_killed_in_the_middle_loses_nothing(
 
 
 async def test_a_worker_killed_in_the_middle_counts_each_tweet_once(
-    tweets_workers: TweetsWorkers, alice: Member, accounts_db: Query, tweets_db: Query
+    system: System,
+    tweets_workers: TweetsWorkers,
+    alice: Member,
+    accounts_db: Query,
+    tweets_db: Query,
 ) -> None:
     worker = tweets_workers.living()
-    tweet_ids = [new_id() for _ in range(200)]
-    for tweet_id in tweet_ids:
-        _publish_created(tweets_db, tweet_id, alice)
+    tweet_ids = [new_id() for _ in range(1000)]
+    with system.relay.paused():  # so that the worker gets many batches at once
+        for tweet_id in tweet_ids:
+            _publish_created(tweets_db, tweet_id, alice)
 
     wait_until(lambda: _num_tweets(accounts_db, alice) > 0)
     worker.kill()
@@ -269,7 +274,7 @@ def _publish_created(tweets_db: Query, tweet_id: int, author: Member) -> None:
         "created_at": format_time(created_at(tweet_id)),
     }
     tweets_db(
-        "INSERT INTO messaging_outboxevent (id, routing_key, body, created_at)"
+        "NOTIFY outbox; INSERT INTO messaging_outboxevent (id, routing_key, body, created_at)"
         " VALUES (%s, 'tweet.created', %s, now()) RETURNING id",
         tweet_id,
         json.dumps(body),
