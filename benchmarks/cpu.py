@@ -62,6 +62,11 @@ def read_trees(roots: Mapping[str, int]) -> dict[str, float]:
     }
 
 
+def read_running(root: int) -> dict[int, float]:
+    """Returns the CPU seconds of the process and of each running descendant, by pid."""
+    return {pid: _seconds(pid) for pid in list_tree(root)}
+
+
 def list_tree(root: int) -> list[int]:
     """Returns the pids of the process and its descendants."""
     return _tree(root, _read_processes()[0])

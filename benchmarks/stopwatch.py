@@ -5,6 +5,8 @@ import time
 from benchmarks.cpu import Meter
 from benchmarks.samples import Cost, NotReady, Sample
 
+INVISIBLE_SERVERS = "a server's processes are not visible: run the servers outside containers"
+
 
 class Stopwatch:
     """A stopwatch that starts when it is created.
@@ -47,7 +49,5 @@ class Stopwatch:
         """Returns the milliseconds of CPU for a unit of work."""
         cost = self.stop(count).cost
         if cost is None:
-            raise NotReady(
-                "a server's processes are not visible: run the servers outside containers"
-            )
+            raise NotReady(INVISIBLE_SERVERS)
         return Sample(cost.micros / 1000, cost)

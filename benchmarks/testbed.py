@@ -26,7 +26,7 @@ from benchmarks.datasets import (
 )
 from benchmarks.http_load import CONNECTION_COUNT, Check, Connection, Load, median_ms
 from benchmarks.samples import NotReady, Sample
-from benchmarks.stopwatch import Stopwatch
+from benchmarks.stopwatch import INVISIBLE_SERVERS, Stopwatch
 from deploy.local import claims, ports
 from deploy.local.errors import DeployError
 from deploy.local.processes import Process, Processes
@@ -119,6 +119,11 @@ class Testbed:
             None if pids is None else Meter(pids[name] for name in servers),
             include_self=include_self,
         )
+
+    def require_server_pids(self, *servers: str) -> dict[str, int]:
+        if self._server_pids is None:
+            raise NotReady(INVISIBLE_SERVERS)
+        return {name: self._server_pids[name] for name in servers}
 
     @cached_property
     def _server_pids(self) -> dict[str, int] | None:

@@ -13,6 +13,7 @@ from benchmarks.http_load import bearer
 MEMBER_COUNT, FOLLOWS_PER_MEMBER, TWEET_COUNT, REPLIES_PER_THREAD = 24, 12, 1200, 10
 HASHTAG = "harbour"
 _PASSWORD = "ferry-to-the-islands"
+_SCOPES = "read write push"
 _TEXT = "The ferry left on time today, and the whole deck watched the lights go out along the coast"
 
 
@@ -52,10 +53,8 @@ class Community:
     def __init__(self, client: httpx.Client) -> None:
         self._client = client
         self.tweets: list[PostedTweet] = []  # the oldest first
-        app = self._post(
-            "/api/v1/apps", client_name="Bench", redirect_uris="app://", scopes="read write"
-        )
-        self.members = [self._register(number, app) for number in range(MEMBER_COUNT)]
+        app = register_app(client)
+        self.members = [register(client, number, app) for number in range(MEMBER_COUNT)]
         for member, other in product(self.members, repeat=2):
             if member.follows(other.number):
                 self._post(f"/api/v1/accounts/{other.id}/follow", member.app)
@@ -85,32 +84,6 @@ class Community:
             session = self._post("/users/refresh", refresh=member.refresh_token)
             member.api, member.refresh_token = bearer(session["token"]), session["refresh"]
 
-    def _register(self, number: int, app: dict[str, str]) -> Member:
-        name = f"member{number:02}"
-        login = {"email": f"{name}@example.com", "password": _PASSWORD}
-        self._post("/users/register", None, username=name, **login)
-        session = self._post("/users/login", None, **login)
-        grant = self._post(
-            "/oauth/token",
-            grant_type="password",
-            username=login["email"],
-            password=_PASSWORD,
-            client_id=app["client_id"],
-            client_secret=app["client_secret"],
-            scope="read write",
-        )
-        cookie = self._client.post("/login", data=login).cookies["session"]
-        self._client.cookies.clear()
-        return Member(
-            number,
-            str(session["user"]["id"]),
-            name,
-            session["refresh"],
-            api=bearer(session["token"]),
-            app=bearer(grant["access_token"]),
-            browser={"Cookie": f"session={cookie}"},
-        )
-
     def _write_thread(self, author: Member) -> None:
         author.thread_id = self._write(author)
         for steps in range(1, REPLIES_PER_THREAD + 1):
@@ -126,7 +99,47 @@ class Community:
         return id
 
     def _post(self, path: str, headers: dict[str, str] | None = None, **body: str) -> Any:
-        return self._client.post(path, headers=headers, json=body or None).raise_for_status().json()
+        return post_json(self._client, path, headers, **body)
+
+
+def register_app(client: httpx.Client) -> Any:
+    return post_json(
+        client, "/api/v1/apps", client_name="Bench", redirect_uris="app://", scopes=_SCOPES
+    )
+
+
+def register(client: httpx.Client, number: int, app: dict[str, str]) -> Member:
+    name = f"member{number:02}"
+    login = {"email": f"{name}@example.com", "password": _PASSWORD}
+    post_json(client, "/users/register", None, username=name, **login)
+    session = post_json(client, "/users/login", None, **login)
+    grant = post_json(
+        client,
+        "/oauth/token",
+        grant_type="password",
+        username=login["email"],
+        password=_PASSWORD,
+        client_id=app["client_id"],
+        client_secret=app["client_secret"],
+        scope=_SCOPES,
+    )
+    cookie = client.post("/login", data=login).cookies["session"]
+    client.cookies.clear()
+    return Member(
+        number,
+        str(session["user"]["id"]),
+        name,
+        session["refresh"],
+        api=bearer(session["token"]),
+        app=bearer(grant["access_token"]),
+        browser={"Cookie": f"session={cookie}"},
+    )
+
+
+def post_json(
+    client: httpx.Client, path: str, headers: dict[str, str] | None = None, /, **body: object
+) -> Any:
+    return client.post(path, headers=headers, json=body or None).raise_for_status().json()
 
 
 def make_tweet_text(number: int) -> str:

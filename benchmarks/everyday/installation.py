@@ -5,6 +5,7 @@ from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from urllib.parse import urlsplit
 
 import psycopg2
 from django.conf import settings
@@ -28,6 +29,10 @@ class Installation:
     url: str
     process: Process
     database: psycopg2.extensions.cursor
+    processes: Processes
+
+    def run_command(self, *arguments: str) -> None:
+        _run(self.processes, *arguments)
 
     def wait_for_workers(self) -> None:
         wait_until(self._is_idle, problem="the workers did not finish", poll_seconds=0.05)
@@ -37,16 +42,26 @@ class Installation:
         return self.database.fetchone() == (False,)
 
 
+def choose_database_url() -> str:
+    """Returns the URL of a database for the site, beside that of the other benchmarks."""
+    url = urlsplit(str(settings.DATABASE_URL))
+    return url._replace(path=f"{url.path}_everyday").geturl()
+
+
 @contextmanager
-def install(database_url: str, redis_url: str) -> Iterator[Installation]:
-    """Starts an empty site, and drops its database at the end. The caller empties Redis."""
+def install(database_url: str, redis_url: str, **variables: str) -> Iterator[Installation]:
+    """Starts an empty site, and drops its database at the end. The caller empties Redis.
+
+    `variables` add to the site's environment, or override it.
+    """
     with ExitStack() as stack:
         try:
             stack.enter_context(claims.claim([claims.Database(database_url, is_temporary=True)]))
         except DeployError as error:
             raise NotReady(str(error)) from None
         folder = Path(stack.enter_context(TemporaryDirectory(prefix="everyday-")))
-        processes = Processes(folder, **list_variables(database_url, redis_url, folder / "data"))
+        defaults = list_variables(database_url, redis_url, folder / "data")
+        processes = Processes(folder, **defaults | variables)
         stack.callback(processes.stop_all)
 
         _run(processes, "collectstatic", "--no-input")
@@ -55,7 +70,7 @@ def install(database_url: str, redis_url: str) -> Iterator[Installation]:
         url = web_url(server)
         connection = stack.enter_context(closing(psycopg2.connect(database_url)))
         connection.autocommit = True
-        yield Installation(url, server, connection.cursor())
+        yield Installation(url, server, connection.cursor(), processes)
 
 
 def _run(processes: Processes, *arguments: str) -> None:

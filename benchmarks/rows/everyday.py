@@ -8,7 +8,6 @@ from collections.abc import Callable
 from contextlib import closing
 from functools import partial
 from typing import NamedTuple
-from urllib.parse import urlsplit
 
 import httpx
 from django.conf import settings
@@ -16,7 +15,7 @@ from django.conf import settings
 from benchmarks import baseline_urls
 from benchmarks.everyday import calls
 from benchmarks.everyday.community import Community
-from benchmarks.everyday.installation import Installation, install
+from benchmarks.everyday.installation import Installation, choose_database_url, install
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import Connection, request
 from benchmarks.samples import Sample
@@ -59,9 +58,7 @@ def prepare_memory(testbed: Testbed) -> Comparison:
 
 def _start(testbed: Testbed) -> _Site:
     """Starts and fills the site. It has its own database, but uses the benchmarks' Redis."""
-    url = urlsplit(settings.DATABASE_URL)
-    database_url = url._replace(path=f"{url.path}_everyday").geturl()
-    installation = testbed.enter(install(database_url, settings.REDIS_NODES[0]))
+    installation = testbed.enter(install(choose_database_url(), settings.REDIS_NODES[0]))
     client = httpx.Client(base_url=installation.url, timeout=60, trust_env=False)
     community = Community(testbed.enter(client))
     installation.wait_for_workers()
@@ -134,8 +131,8 @@ ROWS = [
         quantity="memory of the site's processes after these calls",
         unit="MB",
         criterion=Criterion.MAX_VALUE,
-        gate=267,
-        goal=None,
+        gate=180,
+        goal=150,
         prepare=prepare_memory,
         rounds=1,
         warm_up=False,

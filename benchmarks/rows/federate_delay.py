@@ -1,7 +1,6 @@
 """The time from posting a tweet until the last of 100 hosts on the loopback interface has it."""
 
 import random
-import statistics
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -9,6 +8,7 @@ from pathlib import Path
 from django.utils import timezone
 
 from benchmarks import federating, push_server
+from benchmarks.arrivals import find_p95, time_arrival
 from benchmarks.datasets import token, write_tweets
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import post_request
@@ -27,7 +27,6 @@ HANGING_HOST_COUNT = 100
 BACKLOG_SIZE = 100_000
 TWEETS_PER_ROUND = 20
 _BACKLOG_RESERVE = 10_000  # the worker sends fewer rows of the backlog in one round
-_POLL_SECONDS = 0.02  # the server records the time of arrival, so polling does not add to the delay
 
 
 class _Site:
@@ -53,28 +52,16 @@ class _Site:
         delays = []
         for _ in range(TWEETS_PER_ROUND):
             before_each()
-            # The random pause spreads the tweets evenly over the worker's polling interval.
+            # The random pause keeps the tweets out of step with the timers of the site's processes.
             time.sleep(random.uniform(0, FAST_TICK_SECONDS))
-            expected_count, started_at = self.server.count().pushes + HOST_COUNT, time.monotonic()
-            connection.fetch_json(post)
-            delays.append((self._wait_for(expected_count) - started_at) * 1000)
-        return Sample(statistics.quantiles(delays, n=20, method="inclusive")[-1])
+            delays.append(
+                time_arrival(self.server, lambda: connection.fetch_json(post), HOST_COUNT)
+            )
+        return find_p95(delays)
 
     def read_megabytes(self, field: str) -> float:
         status = Path(f"/proc/{self.worker.pid}/status").read_text().split()
         return int(status[status.index(f"{field}:") + 1]) / 1024
-
-    def _wait_for(self, count: int) -> float:
-        """Returns the time at which the hosts had this many deliveries."""
-        wait_until(
-            lambda: self.server.count().pushes >= count,
-            problem="the tweet was not delivered",
-            poll_seconds=_POLL_SECONDS,
-        )
-        counts = self.server.count()
-        if counts.pushes != count:
-            raise CheckFailed("a tweet was delivered twice")
-        return counts.last_at
 
 
 class _SlowHosts:

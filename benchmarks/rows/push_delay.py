@@ -3,7 +3,6 @@
 import itertools
 import json
 import random
-import statistics
 import time
 from collections.abc import Callable
 
@@ -11,11 +10,12 @@ from django.utils import timezone
 
 from accounts.models import User
 from benchmarks import push_server
+from benchmarks.arrivals import POLL_SECONDS, find_p95, time_arrival
 from benchmarks.datasets import token
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import bearer, request
 from benchmarks.push_server import HANGING_PATH, HOST, PushServer
-from benchmarks.samples import CheckFailed, Sample, wait_until
+from benchmarks.samples import Sample, wait_until
 from benchmarks.subscribers import REPLY, Subscribers
 from benchmarks.testbed import Testbed
 from media import handlers as media
@@ -31,7 +31,6 @@ from tweets.models import Tweet
 
 REPLIES_PER_ROUND = 20
 NUM_HANGING = 100  # the number of push endpoints that hang, and also of linked pages
-_POLL_SECONDS = 0.02  # the server records the time of arrival, so polling does not add to the delay
 
 
 def prepare_quiet(testbed: Testbed) -> Comparison:
@@ -59,7 +58,7 @@ def prepare_hanging(testbed: Testbed) -> Comparison:
         return min(counts.hanging_pushes, counts.hanging_pages) >= NUM_HANGING
 
     def reply_while_all_hang() -> float:
-        wait_until(all_hang, problem="too few requests hung", poll_seconds=_POLL_SECONDS)
+        wait_until(all_hang, problem="too few requests hung", poll_seconds=POLL_SECONDS)
         return reply()
 
     return Comparison(ours=lambda: _p95(reply_while_all_hang))
@@ -83,19 +82,9 @@ def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable
     connection = testbed.connect(base_url)
 
     def reply() -> float:
-        # The random pause spreads the replies evenly over the worker's polling interval.
+        # The random pause keeps the replies out of step with the timers of the site's processes.
         time.sleep(random.uniform(0, FAST_TICK_SECONDS))
-        expected, started_at = server.count().pushes + 1, time.monotonic()
-        connection.fetch_json(post)
-        wait_until(
-            lambda: server.count().pushes >= expected,
-            problem="the reply was not pushed",
-            poll_seconds=_POLL_SECONDS,
-        )
-        counts = server.count()
-        if counts.pushes != expected:
-            raise CheckFailed("a reply was pushed twice")
-        return (counts.last_at - started_at) * 1000
+        return time_arrival(server, lambda: connection.fetch_json(post))
 
     return reply
 
@@ -145,8 +134,7 @@ def _replace_ended_requests(server: PushServer, subscribers: Subscribers) -> Non
 
 
 def _p95(reply: Callable[[], float]) -> Sample:
-    delays = [reply() for _ in range(REPLIES_PER_ROUND)]
-    return Sample(statistics.quantiles(delays, n=20, method="inclusive")[-1])
+    return find_p95(reply() for _ in range(REPLIES_PER_ROUND))
 
 
 ROWS = [
