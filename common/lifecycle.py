@@ -5,12 +5,21 @@ load balancer sends its requests elsewhere.
 """
 
 import mmap
+import os
 
 _flag = mmap.mmap(-1, 1)
+# The first descriptor is readable while the flag is set, so an event loop can wait for it.
+STOPPING_FD, _sender_fd = os.pipe()
 
 
 def mark_stopping(stopping: bool = True) -> None:
+    if stopping == is_stopping():
+        return
     _flag[0] = stopping
+    if stopping:
+        os.write(_sender_fd, b"!")
+    else:
+        os.read(STOPPING_FD, 1)
 
 
 def is_stopping() -> bool:

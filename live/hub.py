@@ -13,7 +13,7 @@ import logging
 import threading
 import time
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from concurrent.futures import CancelledError, ThreadPoolExecutor
 from dataclasses import replace
 from typing import Any, TypeVar
@@ -37,6 +37,7 @@ from common.live.log import (
 from common.observability.metrics import LIVE_CONNECTIONS, LIVE_LAG
 from common.resilience.backoff import waits
 from live import reader
+from live.pacing import BUSY_SECONDS, Pacer, try_step
 from live.positions import START, EventId, Position
 from live.presentation import MatchedRecord, merge_edits, present, present_counts
 from live.reader import Batch
@@ -68,14 +69,16 @@ class Hub:
         self._pool = ThreadPoolExecutor(_THREADS, thread_name_prefix="live")
         self._is_ready = asyncio.Event()  # set once the window has caught up with the log
         self._stop = threading.Event()
+        self._pacer = Pacer(lambda: bool(self._subscribers))
         self._tasks: list[asyncio.Task[None]] = []
 
     def start(self) -> None:
         loop = asyncio.get_running_loop()
         threading.Thread(target=self._tail_log, args=(loop,), name="live log", daemon=True).start()
-        every_second = (self._ping, self._end_connections, self._send_counts, self._send_edits)
-        steps = dict.fromkeys(every_second, 1) | {self._extend_presence: TICK_SECONDS}
-        self._tasks = [asyncio.create_task(self._repeat(*step)) for step in steps.items()]
+        loop.add_reader(lifecycle.STOPPING_FD, self._notice_stopping)
+        steps = (self._end_connections, self._send_counts, self._send_edits)
+        loops = (self._pacer.run(*steps), self._keep_pinging(), self._keep_presence())
+        self._tasks = [asyncio.create_task(coroutine) for coroutine in loops]
 
     def stop(self) -> None:
         self._stop.set()
@@ -104,6 +107,7 @@ class Hub:
         subscriber.last_id = after
         events = [event for _, event in await self._present(missed_matches)]
         subscriber.release(*events, _event_for_all_topics("subscribed", subscriber, position))
+        self._pacer.wake()  # its counts have waited for the replay
 
     def leave(self, subscriber: Subscriber) -> None:
         """Removes the subscriber. It is idempotent, and the subscriber need not have joined."""
@@ -133,6 +137,7 @@ class Hub:
         for topic in subscriber.routing_topics:
             self._by_topic[topic].add(subscriber)
         self._by_user[subscriber.viewer_id].add(subscriber)
+        self._pacer.wake()
 
     def _remove(self, subscriber: Subscriber) -> None:
         if subscriber not in self._subscribers:
@@ -180,6 +185,8 @@ class Hub:
         new_records = self._window.add(batch.records, floor=batch.floor)
         matches = self._match(new_records) if self._is_ready.is_set() else []
         matches = self._hold_edits(matches)
+        if self._edited_ids or (batch.wakeup and self._subscribers):
+            self._pacer.wake()
         if matches:
             for subscriber, event in await self._present(matches):
                 subscriber.put(event)
@@ -241,6 +248,7 @@ class Hub:
                 return await self.run(present, matches)
             except (Unavailable, *OUTAGES) as error:
                 log.warning("live updates wait for a service, retrying in %.1f s: %s", pause, error)
+                self._pacer.wake()  # the reader waits for this call, so no wake-up arrives
                 await asyncio.sleep(pause)
             except Exception:
                 log.exception("events could not be read; their clients load their pages again")
@@ -256,17 +264,6 @@ class Hub:
 
     # Periodic steps
 
-    async def _repeat(self, step: Callable[[], Awaitable[None]], seconds: int) -> None:
-        """Repeats a step. Each has its own task, so that a hanging step cannot delay the others."""
-        while True:
-            try:
-                await step()
-            except (Unavailable, *OUTAGES) as error:
-                log.warning("live updates wait for a service: %s", error)
-            except Exception:
-                log.exception("live updates go on after an error")
-            await asyncio.sleep(seconds)
-
     async def _send_counts(self) -> None:
         """Sends the counts of watched tweets that changed."""
         if any(subscriber.watched_tweet_ids for subscriber in self._subscribers):
@@ -278,7 +275,7 @@ class Hub:
         for subscriber in self._subscribers:
             for id in () if subscriber.is_held else subscriber.stale_count_ids:
                 watchers[id].add(subscriber)
-        for subscriber, data in await self.run(present_counts, watchers):
+        for subscriber, data in await self.run(present_counts, watchers) if watchers else ():
             subscriber.put_now(
                 Event("counts", data, id=None if subscriber.is_held else self._delivered_id)
             )
@@ -293,11 +290,18 @@ class Hub:
         for subscriber, event in await self._present(merge_edits(held_edits)) if held_edits else ():
             subscriber.put(replace(event, id=None))
 
-    async def _ping(self) -> None:
-        now = time.monotonic()
-        for subscriber in self._subscribers:
-            if now - subscriber.last_queued_at >= PING_SECONDS and not subscriber.is_held:
-                subscriber.put_now(Event("ping", id=self._delivered_id))
+    async def _keep_pinging(self) -> None:
+        while True:
+            now = oldest_at = time.monotonic()
+            for subscriber in self._subscribers:
+                if now - subscriber.last_queued_at >= PING_SECONDS and not subscriber.is_held:
+                    subscriber.put_now(Event("ping", id=self._delivered_id))
+                oldest_at = min(oldest_at, subscriber.last_queued_at)
+            await asyncio.sleep(max(oldest_at + PING_SECONDS - now, BUSY_SECONDS))
+
+    def _notice_stopping(self) -> None:
+        asyncio.get_running_loop().remove_reader(lifecycle.STOPPING_FD)
+        self._pacer.wake()
 
     async def _end_connections(self) -> None:
         """Closes the connections of ended sessions, and all connections when the server stops."""
@@ -307,8 +311,10 @@ class Hub:
         for subscriber in await self.run(_find_ended, list(self._subscribers)):
             subscriber.end(4401, "the session has ended; log in again")
 
-    async def _extend_presence(self) -> None:
-        await self.run(_extend_presence, list(self._subscribers))
+    async def _keep_presence(self) -> None:
+        while True:
+            await try_step(lambda: self.run(_extend_presence, list(self._subscribers)))
+            await asyncio.sleep(TICK_SECONDS)
 
 
 def _event_for_all_topics(name: str, subscriber: Subscriber, id: EventId | None = None) -> Event:

@@ -4,7 +4,7 @@ import logging
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 import redis
@@ -20,7 +20,9 @@ from messaging import loop_health
 
 LOOP_NAME = "live_log"  # this loop's name in `messaging.loop_health`
 
-_BLOCK_MS = 1000
+# A read that takes five seconds counts as an outage of Redis. An emptied Redis does not end the
+# wait, so clients get their reset after this time at most.
+_BLOCK_MS = 3000
 _BATCH_SIZE = 1000  # records in a batch
 
 _OPEN_SCRIPT = Script(read_script("common.live/open"))
@@ -38,10 +40,11 @@ class Batch:
     floor: Position  # the log has all records from here on
     has_gap: bool  # some earlier records were trimmed from the log before they were read
     is_last: bool  # the log had no further records
+    wakeup: Position | None = None  # a new entry of `common.live.wakeups`
 
 
 def tail(stop: threading.Event) -> Iterator[Batch]:
-    """Yields a batch at least every second, until `stop` is set.
+    """Yields a batch for new records, a wake-up or a new epoch, until `stop` is set.
 
     The first batches have all retained records. It waits during an outage of Redis.
     """
@@ -51,12 +54,16 @@ def tail(stop: threading.Event) -> Iterator[Batch]:
         try:
             with nodes().find(keys.LOG).connection() as connection:
                 _open(connection)
-                while not stop.is_set() and (batch := _read(connection, position)):
+                wakeup, idle_batch = START, None
+                while not stop.is_set() and (batch := _read(connection, position, wakeup)):
+                    wakeup = batch.wakeup or wakeup
                     if batch.records:
                         position = batch.records[-1][0]
                     pauses = waits(maximum=1.0)
                     loop_health.mark(LOOP_NAME, up=True)
-                    yield batch
+                    if batch != idle_batch:
+                        yield batch
+                    idle_batch = replace(batch, records=[], wakeup=None, has_gap=False)
         except (*OUTAGES, redis.ResponseError) as error:
             loop_health.mark(LOOP_NAME, up=False)
             pause = next(pauses)
@@ -77,12 +84,13 @@ def _open(connection: NodeConnection) -> None:
     _OPEN_SCRIPT(keys=[keys.LOG, keys.STATE], args=[run_id, new_epoch(), EXPIRY_SECONDS])
 
 
-def _read(connection: NodeConnection, after: Position) -> Batch | None:
+def _read(connection: NodeConnection, after: Position, last_wakeup: Position) -> Batch | None:
     """Returns the next batch, or None if the log must be opened again."""
     connection.send(
         pack(
             "XREAD", "COUNT", _BATCH_SIZE, "BLOCK", _BLOCK_MS,
-            "STREAMS", keys.LOG, f"{after.ms}-{after.number}",
+            "STREAMS", keys.LOG, keys.WAKEUPS,
+            f"{after.ms}-{after.number}", f"{last_wakeup.ms}-{last_wakeup.number}",
         )
         # The state comes second, because an epoch may begin while `XREAD` waits.
         + pack("HMGET", keys.STATE, "run", "epoch", "floor")
@@ -95,7 +103,8 @@ def _read(connection: NodeConnection, after: Position) -> Batch | None:
     if run_id is None or epoch is None:  # after Redis was emptied, a writer sets only the epoch
         return None
     floor = START if raw_floor is None else Position.parse(raw_floor)
-    entries = streams[0][1] if streams else []
+    entries_by_key = {key.decode(): entries for key, entries in streams or ()}
+    entries, wakeups = entries_by_key.get(keys.LOG, []), entries_by_key.get(keys.WAKEUPS)
     return Batch(
         epoch=epoch.decode(),
         records=[
@@ -105,4 +114,5 @@ def _read(connection: NodeConnection, after: Position) -> Batch | None:
         floor=floor,
         has_gap=START < after < floor,
         is_last=len(entries) < _BATCH_SIZE,
+        wakeup=Position.parse(wakeups[-1][0]) if wakeups else None,
     )

@@ -23,6 +23,7 @@ from django.conf import settings
 from django.utils import timezone
 
 from common.errors import OUTAGES
+from common.live import wakeups
 from common.redis.client import redis_client
 
 KEY = "revoked"
@@ -72,7 +73,9 @@ def write(expiries: Mapping[str, datetime]) -> None:
     pipeline = redis_client().pipeline(transaction=False)
     pipeline.zadd(KEY, {member: expires_at.timestamp() for member, expires_at in expiries.items()})
     pipeline.zremrangebyscore(KEY, "-inf", time.time())
-    pipeline.execute()
+    added_count, _ = pipeline.execute()
+    if added_count:
+        wakeups.send()  # live processes close the connections of these sessions
 
 
 def find_missing(members: list[str]) -> list[str]:

@@ -17,7 +17,7 @@ _CHANGED_SCRIPT = Script(read_script("common.live/changed"))
 
 def note_changed(tweet_ids: Collection[int]) -> None:
     if tweet_ids:
-        _COUNT_SCRIPT(keys=[keys.COUNTED], args=[_RETENTION_SECONDS, *tweet_ids])
+        _COUNT_SCRIPT(keys=[keys.COUNTED, keys.WAKEUPS], args=[_RETENTION_SECONDS, *tweet_ids])
 
 
 def read_changed(since_ms: int) -> tuple[set[int], int]:

@@ -5,6 +5,7 @@ STATE = "{live}:state"
 CONNECTED = "{live}:connected"
 SUBSCRIBED = "{live}:subscribed"
 COUNTED = "{live}:counted"
+WAKEUPS = "{live}:wakeups"
 
 
 def appended(nonce: str) -> str:
