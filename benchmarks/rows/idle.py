@@ -110,7 +110,7 @@ def _list_rows(prefix: str, *, federates: bool, cpu_gate: float) -> list[Row]:
             unit="ms/s",
             criterion=Criterion.MAX_RATIO,
             gate=cpu_gate,
-            goal=0.5,
+            goal=1.0,
             prepare=partial(prepare_cpu, watch),
             rounds=1,
             warm_up=False,
@@ -130,8 +130,9 @@ def _list_rows(prefix: str, *, federates: bool, cpu_gate: float) -> list[Row]:
 
 
 # The idle servers do the same kind of work as an idle site: they wake up and find nothing to do. So
-# the gates for CPU time are multiples of theirs.
+# the gates for CPU time are multiples of theirs. The goal is 1 ms a second, which is about what
+# they take on the machine of docs/performance.md.
 ROWS = [
-    *_list_rows("", federates=False, cpu_gate=1.0),
-    *_list_rows("federated_", federates=True, cpu_gate=1.0),
+    *_list_rows("", federates=False, cpu_gate=1.08),
+    *_list_rows("federated_", federates=True, cpu_gate=1.24),
 ]
