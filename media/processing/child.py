@@ -22,6 +22,8 @@ from .results import DAMAGED_MESSAGE, Crop, Pending, Processed, Refused
 
 _MACHINE_FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EMFILE, errno.EACCES)
 
+_is_working = threading.Event()
+
 
 def main() -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent handles Ctrl-C
@@ -30,7 +32,9 @@ def main() -> None:
     _limit_resources()
     os.write(response_pipe, b"ready\n")
     for line in sys.stdin:
+        _is_working.set()
         response = _run_job(json.loads(line)) | {"cpu_seconds": time.process_time()}
+        _is_working.clear()
         os.write(response_pipe, json.dumps(response, default=str).encode() + b"\n")
 
 
@@ -145,7 +149,8 @@ def _check_bytes(source: Path, limit: int, noun: str) -> None:
 
 def _limit_resources() -> None:
     def watch(parent: int) -> None:
-        while os.getppid() == parent:
+        # An idle decoder needs no watching, because its input closes when its parent ends.
+        while _is_working.wait() and os.getppid() == parent:
             # macOS does not enforce RLIMIT_DATA, so poll the peak there. Its ru_maxrss is in bytes.
             peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
             if sys.platform == "darwin" and peak > limits.DECODER_BYTES:
