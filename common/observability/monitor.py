@@ -26,6 +26,9 @@ if TYPE_CHECKING:
 
 ReadinessCheck = Callable[[], Mapping[str, bool]]
 
+# The server polls only to notice a call of `shutdown`, and it ends with the process instead.
+_SHUTDOWN_POLL_SECONDS = 24 * 3600
+
 log = logging.getLogger(__name__)
 
 
@@ -67,7 +70,8 @@ def start(ready: ReadinessCheck, *collectors: str) -> str | None:
         raise CommandError(
             f"MONITOR_LISTEN: can't listen on {settings.MONITOR_LISTEN} ({error.strerror})"
         ) from None
-    threading.Thread(target=server.serve_forever, name="monitor", daemon=True).start()
+    serve = partial(server.serve_forever, poll_interval=_SHUTDOWN_POLL_SECONDS)
+    threading.Thread(target=serve, name="monitor", daemon=True).start()
     url_host = f"[{host}]" if ":" in host else host
     url = f"http://{url_host}:{server.server_port}"
     log.info("health, readiness and metrics on %s", url)
