@@ -7,6 +7,8 @@ load balancer sends its requests elsewhere.
 import mmap
 import os
 
+KILL_AFTER_SECONDS = 15  # how long a stopping server may take to finish its requests
+
 _flag = mmap.mmap(-1, 1)
 # The first descriptor is readable while the flag is set, so an event loop can wait for it.
 STOPPING_FD, _sender_fd = os.pipe()

@@ -183,6 +183,23 @@ def test_serve_reports_that_all_servers_are_down_and_drains(tmp_path: Path) -> N
 
 
 @pytest.mark.slow
+def test_one_process_serves_embedded_parts_survives_a_hang_up_and_drains(
+    tmp_path: Path, empty_data: Path
+) -> None:
+    with start("serve", tmp_path, "--no-seed", "--drain", "3", copy_of=empty_data) as server:
+        assert workers(server) == []
+        os.kill(server.process.pid, signal.SIGHUP)
+        wait_until(lambda: responds(f"{server.monitor}/ready"))
+
+        server.process.terminate()
+
+        wait_until(lambda: httpx.get(f"{server.address}/ready").json()["status"] == "stopping")
+        assert httpx.get(f"{server.monitor}/ready").json()["parts"]["server"] == "down"
+        assert server.process.wait() == 0
+    assert not server.process.find_in_log("(Traceback|ERROR)")
+
+
+@pytest.mark.slow
 def test_serve_ends_at_once_while_its_worker_starts(tmp_path: Path) -> None:
     server = start("serve", tmp_path, **CLOSED)
     server.process.wait_until(lambda: workers(server))

@@ -12,7 +12,6 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import httpx
-import psutil
 import pytest
 
 from common.http.multipart import MAX_BYTES
@@ -161,10 +160,8 @@ def test_a_large_upload_takes_little_memory(server: Server, dora: Headers, megab
 
 
 def read_peak_bytes(server: Server) -> int:
-    """Of the server's worker."""
     need_proc()
-    [worker] = psutil.Process(server.process.pid).children()
-    status = Path(f"/proc/{worker.pid}/status").read_text()
+    status = Path(f"/proc/{server.process.pid}/status").read_text()
     return int(re.findall(r"VmHWM:\s+(\d+)", status)[0]) * 1024
 
 

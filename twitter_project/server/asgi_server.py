@@ -1,4 +1,4 @@
-"""Serves the ASGI application with uvicorn, in a process that granian starts and supervises.
+"""Serves the ASGI application with uvicorn, also in the processes that granian starts.
 
 granian's own server reads WebSocket messages of up to 64 MB, and each connection could fill as much
 memory before the application sees a byte. uvicorn refuses an oversized message as soon as it has
@@ -24,7 +24,7 @@ _PING_SECONDS = 15
 _STOP_SECONDS = 10
 
 
-class _Server(uvicorn.Server):
+class Server(uvicorn.Server):
     """Sleeps until a signal arrives. uvicorn's own server polls ten times a second."""
 
     _wake_up: Callable[[], object] | None = None
@@ -58,7 +58,11 @@ def serve(
 
 
 def run(application: Any, listeners: list[socket.socket]) -> None:
-    configuration = uvicorn.Config(
+    Server(configure(application)).run(listeners)
+
+
+def configure(application: Any) -> uvicorn.Config:
+    return uvicorn.Config(
         application,
         access_log=False,
         backlog=_BACKLOG,
@@ -76,4 +80,3 @@ def run(application: Any, listeners: list[socket.socket]) -> None:
         ws_ping_interval=_PING_SECONDS,
         ws_ping_timeout=None,
     )
-    _Server(configuration).run(listeners)

@@ -1,15 +1,8 @@
 import argparse
-import multiprocessing
-import os
 import shlex
-import signal
 import socket
 import sys
-import threading
-import time
-from collections.abc import Callable
 from functools import partial
-from multiprocessing.connection import wait
 from typing import Any
 
 from django.conf import settings
@@ -17,11 +10,6 @@ from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
 from django.db import Error, connections
 from django.utils.module_loading import import_string
-from granian import Granian
-from granian.constants import Interfaces
-from granian.http import HTTP1Settings
-from granian.log import LogLevels
-from granian.server.mp import WorkerProcess
 
 from accounts.demo import find_logins
 from accounts.models import User
@@ -31,14 +19,13 @@ from common.addresses import is_loopback
 from common.database.newer_databases import check_databases
 from common.observability import monitor
 from common.site.members_only import check_mark_at_start
-from common.stop_signals import STOP_SIGNALS, call_on_stop_signal
-from twitter_project import gc_tuning
+from twitter_project import optional_imports
 from upkeep import data_lock, embedded_database
 from upkeep.program import PROGRAM
 
-_KILL_AFTER_SECONDS = 15  # how long a worker may take to finish its requests
-_WSGI = "twitter_project.wsgi.application"
-_ASGI_HANDLER = "twitter_project.server.asgi_handler.Handler"
+
+def _has_embedded_parts() -> bool:
+    return bool(settings.BACKGROUND_THREADS) or not settings.REDIS_URL
 
 
 class Command(BaseCommand):
@@ -49,7 +36,7 @@ class Command(BaseCommand):
     )
 
     # Whether this port also serves live updates. That needs ASGI, which is slightly slower.
-    keeps_connections = bool(settings.BACKGROUND_THREADS) or not settings.REDIS_URL
+    keeps_connections = _has_embedded_parts()
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
         parser.add_argument(
@@ -83,6 +70,9 @@ class Command(BaseCommand):
         )
 
     def execute(self, *args: Any, **options: Any) -> str | None:
+        optional_imports.import_rest_framework()
+        if self._is_single_process():
+            return super().execute(*args, **options)
         with monitor.share_metrics():  # before the system checks import everything
             return super().execute(*args, **options)
 
@@ -91,41 +81,44 @@ class Command(BaseCommand):
         from twitter_project.server import request_bodies
 
         host, port = _resolve(options["host"]), options["port"]
-        if options["workers"] > 1 and (settings.BACKGROUND_THREADS or not settings.REDIS_URL):
+        if options["workers"] > 1 and _has_embedded_parts():
             raise CommandError("embedded parts live in one process: set their URLs, or --workers 1")
         port = require_free_port(host, port)  # before migrating and seeding
         url = prepare(host, port, migrate=options["migrate"], seed=options["seed"])
         greeting = format_greeting(url, with_demo=_should_seed(options["seed"]))
-        connections.close_all()  # before the fork
+        connections.close_all()  # before any fork
         request_bodies.leave_one_free(options["threads"], for_files_too=not self.keeps_connections)
 
-        # Workers must be forked to inherit the loaded Django. Python 3.14 has another default.
-        multiprocessing.set_start_method("fork", force=True)
-        WorkerProcess.is_alive = _is_alive  # type: ignore[method-assign, assignment]
-        server = Granian(
-            _WSGI,
-            address=host,
-            port=port,
-            interface=Interfaces.ASGINL if self.keeps_connections else Interfaces.WSGI,
-            workers=options["workers"],
-            blocking_threads=1 if self.keeps_connections else options["threads"],
-            workers_kill_timeout=_KILL_AFTER_SECONDS,
-            log_level=LogLevels.warning,
-            http1_settings=HTTP1Settings(max_buffer_size=settings.MAX_HEADER_BYTES),
-        )
         announce = partial(self._announce, greeting)
-        server.on_startup(partial(_drain_before_stopping, options["drain"]))
-        server.on_startup(_block_stop_signals_in_forks)
-        server.on_startup(partial(_call_when_listening, host, port, announce))
-        monitor.start(_ready, *(settings.SHARED_COLLECTORS if settings.BACKGROUND_THREADS else []))
-        load = partial(_load_application, options["threads"] if self.keeps_connections else None)
-        spawn = None
-        if self.keeps_connections:
-            from twitter_project.server import asgi_server  # only this mode needs uvicorn
+        collectors = settings.SHARED_COLLECTORS if settings.BACKGROUND_THREADS else []
+        start_monitor = partial(monitor.start, _ready, *collectors)
 
-            spawn = asgi_server.serve
-        gc_tuning.freeze()
-        server.serve(spawn, target_loader=load, wrap_loader=False)
+        # Each mode imports only its own server.
+        if self._is_single_process():
+            from twitter_project.server import single_process
+
+            with _bind(host, port) as listener:
+                server = single_process.load(options["threads"], options["drain"])
+                start_monitor()  # its collectors use the embedded parts, which exist only now
+                listener.listen()
+                announce()
+                server.run([listener])
+        else:
+            from twitter_project.server import worker_processes
+
+            start_monitor()
+            worker_processes.serve(
+                host,
+                port,
+                workers=options["workers"],
+                threads=options["threads"],
+                drain_seconds=options["drain"],
+                keeps_connections=self.keeps_connections,
+                announce=announce,
+            )
+
+    def _is_single_process(self) -> bool:
+        return self.keeps_connections and _has_embedded_parts()
 
     def _announce(self, greeting: str) -> None:
         self.stdout.write(greeting)
@@ -195,72 +188,6 @@ def _should_seed(option: bool | None) -> bool:
     )
 
 
-# The next three functions are `on_startup` hooks. granian calls them in the main process, after it
-# has set its signal handlers and before it forks its workers.
-
-
-def _drain_before_stopping(seconds: float) -> None:
-    """On SIGTERM or SIGINT, makes /ready respond with 503, and stops granian `seconds` later."""
-    stop = signal.getsignal(signal.SIGTERM)
-    assert callable(stop)
-
-    def drain() -> None:
-        lifecycle.mark_stopping()
-        time.sleep(seconds)
-        stop(signal.SIGTERM, None)
-
-    call_on_stop_signal(drain)
-
-
-def _block_stop_signals_in_forks() -> None:
-    """Blocks stop signals in new workers, whose inherited handlers do nothing.
-
-    So that no signal is lost, signals stay pending in the worker until `_load_application` unblocks
-    them.
-    """
-    os.register_at_fork(
-        before=lambda: signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS),
-        after_in_parent=lambda: signal.pthread_sigmask(signal.SIG_UNBLOCK, STOP_SIGNALS),
-    )
-
-
-def _call_when_listening(host: str, port: int, action: Callable[[], None]) -> None:
-    """Calls the action once a worker listens. Loading the application takes seconds."""
-
-    def poll() -> None:
-        while not lifecycle.is_stopping():
-            time.sleep(0.05)
-            with _open_socket(host) as probe:
-                probe.settimeout(1)
-                if probe.connect_ex((host, port)) == 0:
-                    action()
-                    return
-
-    threading.Thread(target=poll, daemon=True).start()
-
-
-def _load_application(threads: int | None) -> Callable[..., Any]:
-    """Imports the application in a worker, which takes seconds.
-
-    granian installs its signal handlers only afterwards. Until then, SIGTERM ends the worker at
-    once: it has no requests to finish. SIGINT stays blocked: a terminal sends it to all processes,
-    and the main process stops the workers.
-    """
-    signal.signal(signal.SIGTERM, signal.SIG_DFL)
-    signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
-    application: Callable[..., Any] = import_string(_WSGI)
-    return application if threads is None else import_string(_ASGI_HANDLER)(application, threads)
-
-
-def _is_alive(worker: WorkerProcess) -> bool:
-    """Returns whether the worker process is still running.
-
-    It replaces granian's method, which has a race: another thread may have collected the exit
-    status and not stored it yet. granian then warns that it kills a worker that has already ended.
-    """
-    return bool(worker.inner.is_alive()) and not wait([worker.inner.sentinel], 0)
-
-
 def _ready() -> dict[str, bool]:
     from upkeep import probes  # must be imported after `share_metrics`
 
@@ -279,18 +206,20 @@ def _resolve(host: str) -> str:
 
 def require_free_port(host: str, port: int) -> int:
     """Raises if the port is in use. Returns the port, or the kernel's choice for port 0."""
-    with _open_socket(host) as probe:
-        probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        try:
-            probe.bind((host, port))
-            free_port: int = probe.getsockname()[1]
-        except OSError as error:
-            raise CommandError(
-                f"can't listen on {host}:{port} ({error.strerror}): "
-                f"choose another with --port or PORT={port + 1}"
-            ) from None
+    with _bind(host, port) as probe:
+        free_port: int = probe.getsockname()[1]
     return free_port
 
 
-def _open_socket(host: str) -> socket.socket:
-    return socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET)
+def _bind(host: str, port: int) -> socket.socket:
+    listener = socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET)
+    listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    try:
+        listener.bind((host, port))
+    except OSError as error:
+        listener.close()
+        raise CommandError(
+            f"can't listen on {host}:{port} ({error.strerror}): "
+            f"choose another with --port or PORT={port + 1}"
+        ) from None
+    return listener
