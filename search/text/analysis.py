@@ -6,10 +6,13 @@ Elasticsearch, have no such tokens; Elasticsearch analyses them itself.
 """
 
 import re
+import sys
 import threading
 import unicodedata
 from collections.abc import Sequence
 from functools import cache, lru_cache
+from importlib import import_module
+from importlib.util import find_spec, module_from_spec
 from itertools import pairwise
 from typing import Any, NamedTuple
 
@@ -106,7 +109,12 @@ def _stem(word: str) -> str:
 
 @cache
 def _load_stemmer() -> Any:
-    """Loads the English Snowball stemmer. It knows exceptions: "news" does not become "new"."""
-    import snowballstemmer  # type: ignore[import-untyped]  # slow: it imports 30 languages
+    """Loads the English Snowball stemmer. It knows exceptions: "news" does not become "new".
 
-    return snowballstemmer.stemmer("english")
+    The package's `__init__` imports 30 languages, which take 3 MB. So the stemmer is imported from
+    an empty package with the same folder.
+    """
+    spec = find_spec("snowballstemmer")
+    assert spec is not None
+    sys.modules["_snowballstemmer"] = module_from_spec(spec)
+    return import_module("_snowballstemmer.english_stemmer").EnglishStemmer()

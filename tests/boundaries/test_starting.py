@@ -1,5 +1,6 @@
 """Starts from a clone that never ran, as by `make run` on a new machine."""
 
+import re
 import shutil
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -13,6 +14,12 @@ from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, start
 
 STARTS = 4
 AT_ONCE = 2
+UNUSED_MODULES = {
+    *("aiohttp", "boto3", "elasticsearch", "granian", "pika", "prometheus_client"),
+    *("av", "PIL"),  # only the decoders' processes need them
+    *("opentelemetry", "pygments", "requests"),  # optional for Redis's client and DRF
+    "snowballstemmer.serbian_stemmer",
+}
 
 
 @pytest.mark.long
@@ -50,6 +57,22 @@ def try_start(clone: Path, folder: Path) -> str:
     finally:
         server.process.terminate()
         server.process.wait()
+
+
+@pytest.mark.slow
+def test_a_server_in_one_process_imports_nothing_that_it_never_uses(
+    tmp_path: Path, demo_data: Path
+) -> None:
+    variables = {"PYTHONVERBOSE": "1", "MONITOR_LISTEN": ""}  # Python logs each import
+    with (
+        start("serve", tmp_path, copy_of=demo_data, **variables) as server,
+        httpx.Client(base_url=server.address, timeout=60) as client,
+    ):
+        client.get("/search?q=zebras", headers=sign_in(client, "alice")).raise_for_status()
+
+    imported = set(re.findall(r"import '([\w.]+)' #", (tmp_path / "serve.log").read_text()))
+    assert "uvicorn" in imported
+    assert imported & UNUSED_MODULES == set()
 
 
 def sign_in(client: httpx.Client, name: str) -> dict[str, str]:
