@@ -4,6 +4,8 @@ from collections.abc import Callable
 from functools import lru_cache, wraps
 from typing import Any, TypeVar, cast
 
+import orjson
+
 Function = TypeVar("Function", bound=Callable[..., Any])
 
 # A usual tweet's JSON has 1 or 2 kB. With 2,000 characters of hashtags it can have 26 kB.
@@ -37,6 +39,15 @@ def memoize_small(max_entries: int) -> Callable[[Function], Function]:
         return cast(Function, call)
 
     return decorate
+
+
+def dump_key(value: object) -> bytes:
+    """Returns the value's JSON, as an argument for a memoized function.
+
+    orjson returns its whole buffer, which takes 4 kB at least and 16 kB for a usual tweet. A cache
+    would keep that buffer alive, so this returns a copy of the exact size.
+    """
+    return memoryview(orjson.dumps(value)).tobytes()
 
 
 def _measure(value: object) -> int:

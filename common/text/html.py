@@ -12,7 +12,7 @@ from urllib.parse import quote
 
 import orjson
 
-from common.memoizing import memoize_small
+from common.memoizing import dump_key, memoize_small
 from common.text.hashtags import find_hashtags
 from common.text.links import find_links_and_private_urls
 
@@ -29,7 +29,7 @@ def render_content(text: str, entities: Mapping[str, Any], site: str) -> str:
     """Renders a tweet's text, and links the URLs, mentions and hashtags in `entities`."""
     if not any(entities.values()):
         return _in_paragraphs(escape(text))
-    return _render_with_entities(text, orjson.dumps(entities), site)
+    return _render_with_entities(text, dump_key(entities), site)
 
 
 @memoize_small(4096)

@@ -8,7 +8,7 @@ from django.conf import settings
 from django.template.loader import get_template
 from markupsafe import Markup
 
-from common.memoizing import memoize_small
+from common.memoizing import dump_key, memoize_small
 from hydration.messages import is_in_chat
 from operations.json_types import Tweet
 from web.display.linked_tweets import add_linked_tweets
@@ -87,7 +87,7 @@ def render_card(
     if tweet is None:
         return _render("web/unavailable.html", b"null", _Role())
     role = _role_of(viewer_id, tweet)
-    return _render("web/tweet.html", orjson.dumps(tweet), role, placement, label, parent_username)
+    return _render("web/tweet.html", dump_key(tweet), role, placement, label, parent_username)
 
 
 def render_unavailable(tweet_ids: Iterable[str], undo: UndoAction) -> Markup:
@@ -102,7 +102,7 @@ def render_unavailable(tweet_ids: Iterable[str], undo: UndoAction) -> Markup:
 
 
 def render_actions(tweet: Tweet, *, viewer_id: int | None) -> Markup:
-    return _render("web/actions.html", orjson.dumps(tweet), _role_of(viewer_id, tweet))
+    return _render("web/actions.html", dump_key(tweet), _role_of(viewer_id, tweet))
 
 
 @memoize_small(_CACHE_SIZE)
