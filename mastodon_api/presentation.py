@@ -11,6 +11,7 @@ import orjson
 from accounts import operations as accounts
 from common.batches import batched
 from common.errors import Unavailable, no_such
+from common.memoizing import dump_key
 from mastodon_api.entities.accounts import Account, serialize_account
 from mastodon_api.entities.filters import Filter, serialize_filter
 from mastodon_api.entities.statuses import (
@@ -45,7 +46,7 @@ _accounts = ExpiringCache[tuple[bytes, str], bytes](_CACHE_SIZE)
 
 
 def serialize_tweets(viewer: Viewer, page: Sequence[Tweet]) -> list[Status]:
-    return serialize_raw_tweets(viewer, list(map(orjson.dumps, page)))
+    return serialize_raw_tweets(viewer, list(map(dump_key, page)))
 
 
 def serialize_raw_tweets(viewer: Viewer, page: Sequence[bytes]) -> list[Status]:
