@@ -6,16 +6,18 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from django.conf import settings
+from django.utils import timezone
 
 from common.errors import Invalid, NotFound, TooMany, Unavailable
 from common.http import waiting
-from common.ids import require_id
+from common.ids import first_id_at, require_id
 from federation.models import Actor, Job, Lookup, Refresh
 from federation.operations.fills import request_fill
 from federation.protocol import uris
 from federation.selectors import policies
 from federation.serializers import CheckBody, LookupBody, LookupQuery, LookupResponse
 from federation.services import lanes, site
+from federation.services.pruning import LOOKUP_LIFETIME
 from federation.services.remote import refresh_queue
 from grpc_services.clients import tweets
 from hydration.shapes import Json
@@ -85,9 +87,8 @@ def check_person(caller: SignedIn, user_id: str) -> None:
 
 
 def _read(caller: SignedIn, lookup_id: str) -> Json:
-    row = Lookup.objects.filter(
-        id=require_id(lookup_id, "look-up"), user_id=caller.viewer_id
-    ).first()
+    recent_rows = Lookup.objects.filter(id__gte=first_id_at(timezone.now() - LOOKUP_LIFETIME))
+    row = recent_rows.filter(id=require_id(lookup_id, "look-up"), user_id=caller.viewer_id).first()
     if not row or (row.tweet_id and not tweets.get_readable([row.tweet_id], viewer_id=row.user_id)):
         raise NotFound("the look-up has found nothing")
     return _serialize(row)

@@ -38,7 +38,7 @@ from federation.services.remote.fill_queue import PERSON_INTERVAL
 UNDO_MEMORY = timedelta(days=7)
 _BAR_LIFETIME = timedelta(days=365)
 _UNUSED_ACTOR_LIFETIME = timedelta(days=7)
-_LOOKUP_LIFETIME = timedelta(minutes=10)
+LOOKUP_LIFETIME = timedelta(minutes=10)
 _KEY_FETCH_MEMORY = timedelta(hours=1)  # the next fetch reads how many have failed before it
 _IMPORT_LIFETIME = timedelta(hours=1)  # an import that still needs a look-up queues it again
 _REFUSAL_LIFETIME = timedelta(days=30)  # since its latest activity
@@ -75,7 +75,7 @@ def prune_federation() -> int:
         + prune(Withdrawal.objects.filter(created_at__lt=now - UNDO_MEMORY), by="created_at")
         + prune(Refusal.objects.filter(last_at__lt=now - _REFUSAL_LIFETIME), by="last_at")
         + prune(ReceivedActivity.objects.filter(undone_at__lt=now - UNDO_MEMORY), by="undone_at")
-        + prune(Lookup.objects.filter(id__lt=first_id_at(now - _LOOKUP_LIFETIME)), by="id")
+        + prune(Lookup.objects.filter(id__lt=first_id_at(now - LOOKUP_LIFETIME)), by="id")
         + prune(ImportLookup.objects.filter(id__lt=first_id_at(now - _IMPORT_LIFETIME)), by="id")
         + prune(Fill.objects.filter(id__lt=first_id_at(now - PERSON_INTERVAL)), by="id")
         + prune(unused_actors, by="id")

@@ -1,8 +1,13 @@
 """The site fetches reposted posts, ancestors, mentioned people, and what members look up."""
 
+from datetime import timedelta
+
 import pytest
+from django.utils import timezone
 
 from common.fediverse.ids import user_uri
+from common.ids import first_id_at
+from federation.models import Lookup
 from tests.support.features.federating import HOST, account_of, share, tweet_of
 from tests.support.servers.loopback_sites import respond
 from tests.support.servers.peers import serve_json
@@ -149,6 +154,15 @@ def test_a_member_looks_a_post_up_by_its_page(fediverse, peer, dora, as_alice):
 
     ids = {"user_id": str(account_of(dora).id), "tweet_id": str(tweet_of(note).id)}
     assert as_alice.get(f"/lookups/{lookup['lookup_id']}").json() == lookup | ids
+
+
+@pytest.mark.parametrize(("minutes", "status"), [(9, 200), (11, 404)])
+def test_a_look_up_expires_before_it_is_pruned(minutes, status, fediverse, peer, as_alice):
+    as_alice.post("/lookups", {"query": f"{peer.url}/@dora/1"})
+    id = first_id_at(timezone.now() - timedelta(minutes=minutes))
+    assert Lookup.objects.update(id=id) == 1
+
+    assert as_alice.get(f"/lookups/{id}").status_code == status
 
 
 def test_a_look_up_does_not_reveal_a_message(fediverse, dora, bob, as_alice):
