@@ -43,11 +43,17 @@ def load(threads: int, drain_seconds: float) -> DrainingServer:
     uvicorn handles the stop signals only while it serves, and raises them again when it has
     finished. Before and after that time, there are no requests to wait for.
     """
-    for number in (*STOP_SIGNALS, signal.SIGALRM):
+    for number in STOP_SIGNALS:
         signal.signal(number, _exit)
+    signal.signal(signal.SIGALRM, _give_up)
     signal.signal(signal.SIGHUP, lambda *_: None)  # like granian, it survives a hang-up
     application = import_string("twitter_project.wsgi.application")
     return DrainingServer(Handler(application, threads), drain_seconds)
+
+
+def _give_up(*_: object) -> None:
+    os.write(2, b"The server took too long to stop, and has dropped its unfinished requests.\n")
+    _exit()
 
 
 def _exit(*_: object) -> None:
