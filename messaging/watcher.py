@@ -25,9 +25,12 @@ from messaging.listening import Listener
 from messaging.watches import FAST_TICK_SECONDS, State, Watch, next_tick
 
 POLL_SECONDS = 30.0
-# On a busy site, wake-ups cause at most one check in this time for a loop with fast ticks, and one
-# in each tick for the other loops. So work still gathers into batches.
+# Wake-ups cause at most one check in this time for a loop with fast ticks, and one in each tick for
+# the other loops.
 _FAST_PAUSE_SECONDS = 0.05
+# After this many checks in a row have found work, a loop is busy. It then waits for its ticks, so
+# that its work gathers into batches.
+_BUSY_CHECKS = 3
 
 log = logging.getLogger(__name__)
 
@@ -42,11 +45,11 @@ class _Loop:
     checked_at: float
     check_at: float
     is_changed: bool = False  # a table may have been written since the last check
-    had_work: bool = False
+    checks_with_work: int = 0  # in a row
 
     @property
     def due_at(self) -> float:
-        if not self.is_changed:
+        if not self.is_changed or self.checks_with_work >= _BUSY_CHECKS:
             return self.check_at
         is_fast = self.tick_seconds <= FAST_TICK_SECONDS
         pause = _FAST_PAUSE_SECONDS if is_fast else self.tick_seconds
@@ -57,9 +60,9 @@ class _Loop:
         self.check_at = next_tick(self.tick_seconds if state.has_work else POLL_SECONDS, after=now)
         if not state.has_work and state.due_in_seconds is not None:
             self.check_at = min(self.check_at, now + state.due_in_seconds)
-        if state.has_work or self.had_work:
+        if state.has_work or self.checks_with_work:
             self.wake()
-        self.had_work = state.has_work
+        self.checks_with_work = self.checks_with_work + 1 if state.has_work else 0
 
 
 class _Watcher:
