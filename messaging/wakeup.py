@@ -26,6 +26,7 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 OUTBOX = "outbox"
 
 _QUIET_SECONDS = 0.02
+_TABLES_QUIET_SECONDS = 0.1  # a further pause unless an event waits, because jobs work in batches
 _EXIT_SECONDS = 2.0  # how long an exiting process waits for its last `NOTIFY`
 _WRITTEN_TABLE_PATTERN = re.compile(r'(?:INTO|UPDATE) "?(\w+)')
 
@@ -139,6 +140,11 @@ class _Notifier:
                 self._is_sending = False
                 self._changed.notify_all()
             time.sleep(_QUIET_SECONDS)
+            with self._changed:
+                self._changed.wait_for(
+                    lambda: any(topic == OUTBOX for _, topic in self._pending),
+                    _TABLES_QUIET_SECONDS,
+                )
 
 
 def _notify(using: str, topics: Iterable[str]) -> None:

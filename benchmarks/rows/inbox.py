@@ -127,7 +127,7 @@ def prepare_delay(testbed: Testbed) -> Comparison:
     feed = request("GET", "/feed?limit=1", headers=bearer(token(site.reader)))
 
     def time_post(actor: Actor) -> float:
-        time.sleep(random.uniform(0, 0.5))  # the worker looks for work twice a second
+        time.sleep(random.uniform(0, 0.5))  # as on a quiet site, the worker falls asleep
         text = f"Snow {new_id()}"
         post, started_at = _sign_post(actor, text), time.monotonic()
         _expect_accepted(0, connection.fetch(post))
