@@ -79,6 +79,7 @@ x-app: &app
     WRITE_RATE:
     SEARCH_RATE:
     LOOKUP_RATE:
+    FILL_RATE:
     TWEET_RATE:
     LOGIN_RATE:
     REGISTER_RATE:
