@@ -134,6 +134,7 @@ def test_the_site_survives_the_loss_of_any_host(
         *(miss for outage in outages for miss in outage.list_misses()),
     ]
     site.manage("createsuperuser", "--noinput", "--username=olga", "--email=olga@example.com")
+    site.manage("enrol_staff", "olga")
     for command in (("audit", "--wait", "5"), ("doctor",)):
         done = site.manage(*command)
         # The hosts have no mail server, and their people are demo accounts.
