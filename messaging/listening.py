@@ -28,7 +28,7 @@ class Listener:
         self._sender.setblocking(False)
         self._driver: Any = None  # the connection that the next attributes describe
         self._topics: Set[str] = set()
-        self._is_pooled = self._must_tick = False
+        self._must_tick = False
         self._tick_at = 0.0
         self._data_version = None
 
@@ -76,12 +76,13 @@ class Listener:
         if connection.vendor != "postgresql":
             self._must_tick = True
         else:
-            if connection.connection is not self._driver:
-                self._is_pooled = connection.is_pooled()  # type: ignore[attr-defined]
-                self._must_tick = self._is_pooled or "," in connection.settings_dict["HOST"]
+            with connection.wrap_database_errors:
+                is_pooled = connection.connection.is_pooled
+            self._must_tick = is_pooled or "," in connection.settings_dict["HOST"]
             # A pooler in transaction mode would pass our notifications to its other clients. The
             # relay must not use that mode, so it listens: a pooler of sessions delivers them.
-            if channels := topics & {OUTBOX} if self._is_pooled else topics:
+            channels = topics & {OUTBOX} if is_pooled else topics
+            if channels:
                 with connection.cursor() as cursor:
                     cursor.execute("; ".join(f"LISTEN {channel}" for channel in channels))
         self._driver, self._topics = connection.connection, topics

@@ -162,12 +162,6 @@ class DatabaseWrapper(base.DatabaseWrapper):
         except psycopg2.Error:
             return True
 
-    def is_pooled(self) -> bool:
-        """Returns whether the connection leads to a pooler, which reports a made-up process id."""
-        with self.cursor() as cursor:
-            cursor.execute("SELECT pg_backend_pid()")
-            return bool(cursor.fetchone() != (self.connection.get_backend_pid(),))
-
     def is_silent(self) -> bool:
         """Returns whether the connection is open and its socket has nothing to read."""
         driver = self.connection

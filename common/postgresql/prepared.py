@@ -7,6 +7,7 @@ one server process, so behind a pooler statements are not prepared.
 import re
 from collections.abc import Mapping
 from datetime import datetime
+from functools import cached_property
 from hashlib import sha256
 from typing import Any
 
@@ -34,6 +35,13 @@ class Connection(extensions.connection):
         super().__init__(*args, **kwargs)
         self.may_prepare: bool | None = None  # unknown until the first `PreparedStatement`
         self.prepared: dict[str, str] = {}  # the `EXECUTE` of each statement
+
+    @cached_property
+    def is_pooled(self) -> bool:
+        """Whether the connection leads to a pooler, which reports a made-up process id."""
+        with self.cursor() as cursor:
+            cursor.execute("SELECT pg_backend_pid()")
+            return cursor.fetchone() != (self.get_backend_pid(),)
 
 
 class Cursor(extensions.cursor):
@@ -66,8 +74,7 @@ class Cursor(extensions.cursor):
         """Prepares the statement if possible, and returns the SQL that runs it."""
         connection = self.connection
         if connection.may_prepare is None:
-            super().execute("SELECT pg_backend_pid()")  # a pooler reports a made-up process id
-            connection.may_prepare = self.fetchone() == (connection.get_backend_pid(),)
+            connection.may_prepare = not connection.is_pooled
         if not connection.may_prepare or len(connection.prepared) >= MAX_STATEMENTS:
             return statement
 
