@@ -26,7 +26,7 @@ DJHTML = git ls-files -z '*.html' | xargs -0 $(BIN)/python -m djhtml --tabwidth 
 NEW_ENOUGH = { $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || { \
 	echo "$(PYTHON) is missing or older than Python 3.11: install it or name another: make PYTHON=python3.12 ..." >&2; exit 1; }; }
 
-CHECKS = check-format check-lint check-names check-types check-imports check-migrations check-secrets check-protos
+CHECKS = check-format check-lint check-names check-types check-imports check-migrations check-secrets check-protos check-manual
 
 .PHONY: help run test test-system test-clients chaos fuzz pictures services services-stop stack stack-stop stack-restart stack-status stack-logs \
 	hosts hosts-stop format check $(CHECKS) audit-deps protos requirements load bench bench-peers profile
@@ -92,7 +92,7 @@ format: .venv/dev ## format the Python code, and indent the templates
 	$(BIN)/python -m ruff format .
 	$(DJHTML)
 
-check: $(CHECKS) ## everything but the tests: format, lint, names, types, imports, migrations, secrets, protos
+check: $(CHECKS) ## everything but the tests: format, lint, names, types, imports, migrations, secrets, protos, manual
 
 check-format: .venv/dev
 	$(BIN)/python -m ruff format --check .
@@ -124,6 +124,9 @@ check-protos: .venv/dev
 		cmp "$$file" "grpc_services/generated/$${file##*/}" \
 		|| { echo "grpc_services/generated is stale: run make protos" >&2; exit 1; }; \
 	done && echo "grpc_services/generated is up to date"
+
+check-manual: .venv/dev
+	$(BIN)/python -m mkdocs build --strict
 
 audit-deps: .venv/dev ## look for known vulnerabilities in all packages (asks pypi.org)
 	$(BIN)/python -m uv tool run pip-audit@2.10.1 --strict --no-deps --disable-pip -r requirements/dev.txt

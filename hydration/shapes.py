@@ -38,7 +38,7 @@ Json: TypeAlias = dict[str, Any]
 
 _PATH_HELP = "a path on this site; it may change"
 _MESSAGE_HELP = "only with the visibility `mentioned`"
-_SIGNED_IN_HELP = "only for a signed-in viewer"
+_SIGNED_IN_HELP = "only for a logged-in viewer"
 _DEFAULT_HELP = "the default for the author's new tweets, unless it is `everyone`"
 
 

@@ -41,7 +41,7 @@ ERRORS: dict[int, tuple[str, dict[str, Any]]] = {
         error_body("bad_request", "limit: must be 100 or less", {"limit": ["must be 100 or less"]}),
     ),
     401: (
-        "Not signed in, or the token is invalid, expired or revoked.",
+        "Not logged in, or the token is invalid, expired or revoked.",
         error_body("not_authenticated", "the token is invalid or has expired: log in again"),
     ),
     403: ("Not allowed.", error_body("forbidden", "not allowed")),

@@ -21,7 +21,7 @@ def serve_once(command: str, folder: Path, *options: str) -> tuple[int, bool]:
             server.process.wait_until(lambda: server.process.find_in_log("(The data is in)"))
     with closing(sqlite3.connect(server.data / "db.sqlite3")) as database:
         (accounts,) = database.execute("SELECT count(*) FROM accounts_user").fetchone()
-    return accounts, bool(server.process.find_in_log("(Sign in as alice)"))
+    return accounts, bool(server.process.find_in_log("(Log in as alice)"))
 
 
 @pytest.mark.long

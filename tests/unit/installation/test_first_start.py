@@ -25,7 +25,7 @@ from upkeep.seeding import journal
 
 pytestmark = [pytest.mark.embedded, pytest.mark.django_db]
 
-SIGN_IN = "Sign in as alice: e-mail alice@example.com, password password"
+SIGN_IN = "Log in as alice: e-mail alice@example.com, password password"
 
 
 def demo_user(name: str) -> User:

@@ -134,7 +134,7 @@ def format_greeting(url: str, *, with_demo: bool) -> str:
         other_names = " and ".join(find_logins(["bob", "carol"]))
         others_note = f"; {other_names} too" if other_names else ""
         lines += [
-            f"Sign in as alice: e-mail alice@example.com, password password{others_note}.",
+            f"Log in as alice: e-mail alice@example.com, password password{others_note}.",
             "Try this line:",
             f"  curl -s {url}/users/login -H 'Content-Type: application/json' "
             """-d '{"email": "alice@example.com", "password": "password"}'""",
