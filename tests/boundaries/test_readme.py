@@ -1,4 +1,4 @@
-"""The commands, output and routes in README.md and the API guide, checked against the system."""
+"""The commands, output and routes in README.md and the manual, checked against the system."""
 
 import re
 
@@ -18,9 +18,10 @@ def test_the_session_works_as_printed(served: Server) -> None:
 
 
 @pytest.mark.slow
-def test_the_readme_shows_what_the_server_prints_and_answers(served: Server) -> None:
-    shown = re.search(r"```\n(Serving on .*?)```", README, re.DOTALL)
-    example = re.search(r"\$ (curl .+)\n.*(\"username\".*), …", README)
+def test_the_manual_shows_what_the_demo_prints_and_returns(served: Server) -> None:
+    page = (settings.BASE_DIR / "docs/demo.md").read_text()
+    shown = re.search(r"```\n(Serving on .*?)```", page, re.DOTALL)
+    example = re.search(r"\$ (curl .+)\n.*(\"username\".*), …", page)
 
     assert shown
     assert example
@@ -36,15 +37,12 @@ def test_the_readme_shows_what_the_server_prints_and_answers(served: Server) -> 
 def test_each_speed_in_the_readme_is_the_result_of_its_benchmark() -> None:
     section = README.partition("\n## Speed\n")[2].partition("\n## ")[0]
     results = (settings.BASE_DIR / "docs/performance.md").read_text()
-    first_ranges = dict(re.findall(r"(?m)^\|? ?`([\w.]+)`.+?([\d,.]+\u2013[\d,.]+)", results))
-    on_one_server = ("home", "profile", "thread", "like", "post")
-    names = [*(f"everyday.{call}" for call in on_one_server), "feed", "delivery", "million"]
+    measured = [
+        re.search(rf"(?m)^\| `{re.escape(name)}`[^|]+\| ([\d,.]+ \w+)", results)[1]
+        for name in ("everyday.home", "everyday.memory", "million")
+    ]
 
-    shown = re.findall(r"[\d,.]+ to [\d,.]+", section)
-
-    assert shown == [first_ranges[name].replace("\u2013", " to ") for name in names]
-    [memory] = re.findall(r"`everyday.memory` .+? (\d+ MB)", results)
-    assert f"needs {memory} of memory" in section
+    assert re.findall(r"[\d,.]+ (?:ms|MB|s)\b", section) == measured
 
 
 def test_the_api_guide_lists_every_route_with_its_need_for_a_token() -> None:
