@@ -1,8 +1,8 @@
 """The version of this code, and the format of the data that it stores.
 
 Both numbers are written here, because a container image or a source archive has no git history to
-derive them from. The wheel takes its version from this file. docs/operations/upgrading.md lists the
-formats.
+derive them from. The wheel takes its version from this file. docs/releasing.md says when they
+change.
 """
 
 VERSION = "0.6.0.dev0"

@@ -1,4 +1,4 @@
-"""Runs a release, by default the last one, on the database and the cache of the tests.
+"""Runs a release, by default the previous one, on the database and the cache of the tests.
 
 Its modules have the paths of that commit, which may differ from today's.
 """
@@ -18,11 +18,12 @@ from django.conf import settings
 from deploy.local import ports
 from deploy.local.probes import responds
 from deploy.local.processes import Process
-from tests.formats.stored import LAST_RELEASE
+from tests.formats.stored import RELEASES, SIDE_BY_SIDE_VERSION
 from tests.formats.variables import NO_OUTGOING_REQUESTS
 from tests.support.commands import ROOT
 from tests.support.plugins.programs import environment_with, need_commit
 
+_PREVIOUS = RELEASES[SIDE_BY_SIDE_VERSION].commit
 # Without RabbitMQ, a web process runs the relay and the workers in threads. They would take the
 # events that a test wants to handle itself.
 _SERVING = """
@@ -40,7 +41,7 @@ def unpack_code(commit: str, folder: Path) -> None:
     subprocess.run(["tar", "-xf", "-"], input=archive.stdout, cwd=folder, check=True)
 
 
-def run_released(folder: Path, code: str, *, commit: str = LAST_RELEASE, **variables: str) -> Any:
+def run_released(folder: Path, code: str, *, commit: str = _PREVIOUS, **variables: str) -> Any:
     """Runs the code in the release's shell, and returns the JSON that it printed last."""
     command = [*_install(commit, folder, variables), "shell", "-c", code]
     ended = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
@@ -51,7 +52,7 @@ def run_released(folder: Path, code: str, *, commit: str = LAST_RELEASE, **varia
 @contextmanager
 def serve_released(folder: Path, **variables: str) -> Iterator[httpx.Client]:
     """Serves the release's routes, and yields a client that keeps cookies as a browser does."""
-    port, program = ports.find_free(), _install(LAST_RELEASE, folder, variables)
+    port, program = ports.find_free(), _install(_PREVIOUS, folder, variables)
     address, code = f"http://127.0.0.1:{port}", _SERVING.format(port=port)
     process = Process(folder / "serve.log", "shell", "-c", code, program=program, cwd=str(folder))
     try:

@@ -6,17 +6,40 @@
 import json
 import tarfile
 from pathlib import Path
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from tests.formats.credentials import Credentials
 from tests.formats.reading import Read
 
 Vendor = Literal["sqlite", "postgresql"]
 
-# The released commit that wrote each format.
-COMMITS = {1: "5a240d1", 2: "6b9abea", 3: "ccb0bc92", 4: "e7013a62", 5: "e3b9fbb3"}
-# A later release may have the same format as an earlier one.
-LAST_RELEASE = COMMITS[5]
+
+class Release(NamedTuple):
+    commit: str
+    format: int
+
+
+# By version, oldest first. docs/releasing.md says when each of these three values changes.
+RELEASES = {
+    "0.1": Release("5a240d1", 1),
+    "0.2": Release("6b9abea", 2),
+    "0.3": Release("ccb0bc92", 3),
+    "0.4": Release("e7013a62", 4),
+    "0.5.0": Release("e3b9fbb3", 5),
+}
+# The last release has this many migrations. The number reveals a new one even before that
+# release's archives exist.
+NUM_RELEASED_MIGRATIONS = 127
+# The scripts in `test_side_by_side*.py` are written for this version's code.
+SIDE_BY_SIDE_VERSION = "0.5.0"
+
+LAST_RELEASE = list(RELEASES.values())[-1]
+# The last released commit of each format that has archives.
+COMMITS = {
+    format: commit
+    for commit, format in RELEASES.values()
+    if (Path(__file__).parent / f"{format}_sqlite.tar.xz").exists()
+}
 # The formats that also have a backup, which their own `manage.py backup` wrote.
 BACKED_UP = [format for format in COMMITS if format >= 4]
 BACKED_UP_ENV = {"SITE_NAME": "Tea, Inc"}  # the `.env` in these backups

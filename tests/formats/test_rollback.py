@@ -43,7 +43,7 @@ def test_the_guides_statement_lets_format_4_show_removed_previews(
     desk.act("remove", author.post("rude"))
     desk.act("remove_preview", linked_site.post(author))
     decisions = actions_against(author)
-    guide = (ROOT / "docs/operations/upgrading.md").read_text()
+    guide = (ROOT / "docs/releases/0.5.md").read_text()
     [statement] = re.findall(r"`(UPDATE moderation_action [^`]+)`", guide)
 
     with connections[alias("moderation")].cursor() as cursor:

@@ -11,7 +11,7 @@ pytestmark = pytest.mark.embedded
 
 @pytest.mark.parametrize("name", INTERFACES)
 def test_the_description_is_that_of_the_last_release(name: str) -> None:
-    assert read_commit(name) == LAST_RELEASE
+    assert read_commit(name) == LAST_RELEASE.commit
 
 
 @pytest.mark.django_db
