@@ -1,4 +1,5 @@
-# One image for all processes; the command chooses one. See docker-compose.yml.
+# One image for all processes; the command chooses one.
+# See docker-compose.yml and deploy/one-server/compose.yaml.
 FROM python:3.11-slim-bookworm AS build
 WORKDIR /app
 RUN python -m venv /venv
@@ -33,8 +34,11 @@ RUN DJANGO_SETTINGS_MODULE=twitter_project.settings.prod DATA_DIR=/data SINGLE_P
     /venv/bin/python manage.py collectstatic --no-input --verbosity 0
 
 FROM python:3.11-slim-bookworm
-# A new volume at /data/media gets this folder's owner.
-RUN useradd --system --uid 10001 --no-create-home app && install -d -o app /data/media
+# `backup` and `restore` need these programs, in at least the version of the PostgreSQL server.
+RUN apt-get update && apt-get install --yes --no-install-recommends postgresql-client-15 \
+    && rm -rf /var/lib/apt/lists/*
+# A new volume at /data/media or /data/site gets that folder's owner.
+RUN useradd --system --uid 10001 --no-create-home app && install -d -o app /data/media /data/site
 COPY --from=build /venv /venv
 COPY --from=build /app /app
 COPY --from=build /data/static /data/static
