@@ -43,8 +43,15 @@ def render(installation: Installation) -> dict[str, str]:
         "sandbox": _render_sandbox(installation),
     }
     files = {f"systemd/system/{unit}": _fill_template(unit, values) for unit in _UNITS}
-    site = {"domains": ", ".join(installation.domains), "port": str(installation.port)}
-    return files | {"caddy/Caddyfile": _fill_template("Caddyfile", site)}
+    upstream = f"127.0.0.1:{installation.port}"
+    caddyfile = render_caddyfile(installation.domains, upstream, restart="systemctl restart caddy")
+    return files | {"caddy/Caddyfile": caddyfile}
+
+
+def render_caddyfile(domains: Sequence[str], upstream: str, *, restart: str) -> str:
+    """`upstream` is the site's host and port, and `restart` is the command that restarts Caddy."""
+    values = {"domains": ", ".join(domains), "upstream": upstream, "restart": restart}
+    return _fill_template("Caddyfile", values)
 
 
 def find_default_backups(env_file: Path) -> Path | None:

@@ -15,6 +15,7 @@ from common.errors import one_line
 from twitter_project import command_line, env_file, folders
 from twitter_project.installing import (
     administrator,
+    compose,
     existing,
     new_files,
     servers,
@@ -62,24 +63,34 @@ class Command(BaseCommand):
         parser.add_argument(
             "--port", type=types.port, help="the site's port on loopback (PORT, or 8000)"
         )
+        parser.add_argument(
+            "--compose",
+            action="store_true",
+            help="in a container of deploy/one-server/compose.yaml: write a Caddyfile for that "
+            "file's site beside .env, and no systemd units",
+        )
 
     def handle(self, *args: Any, **options: Any) -> None:
         if environ.get("ENV_FILE") == "":
             raise CommandError("ENV_FILE: is empty; unset it, or name the file to write")
+        questions = Questions(options, dict(environ), bool(sys.stdin and sys.stdin.isatty()))
+        if options["compose"]:
+            compose.check(questions)
         file = env_file.path().absolute()
         existing.check_owner(file.parent)
         if (data := folders.find_data_folder()).exists():
             existing.check_owner(data)
-        questions = Questions(options, dict(environ), bool(sys.stdin and sys.stdin.isatty()))
         admin = self._resume(file, questions) if file.exists() else self._begin(file, questions)
         try:
-            installation = self._install(file)
+            self._prepare_data()
+            write_files = self._write_for_compose if options["compose"] else self._write_for_systemd
+            start_steps = write_files(file)
         except OSError as error:
             raise CommandError(f"{one_line(error)}; correct that, and run init again") from None
-        self._finish(installation, admin)
+        self._finish(start_steps, admin)
 
-    def _install(self, file: Path) -> system_files.Installation:
-        """Prepares the folders, the database and the system files. Each step can be repeated."""
+    def _prepare_data(self) -> None:
+        """Prepares the folders, the database and the static files. Each step can be repeated."""
         for folder in (settings.DATA_DIR, settings.MEDIA_ROOT):
             folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         if note := servers.turn_off_snapshots():
@@ -88,10 +99,23 @@ class Command(BaseCommand):
         call_command("migrate_databases", verbosity=0)
         self.stdout.write("Collecting static files ...")
         call_command("collectstatic", interactive=False, verbosity=0)
+
+    def _write_for_systemd(self, file: Path) -> str:
+        """Writes the units and the Caddyfile. Returns the steps that start the site."""
         installation = _describe_installation(file)
         for name, text in system_files.render(installation).items():
             self._write(installation.etc / name, text)
-        return installation
+        return (
+            "To start the site behind Caddy, run as root:\n"
+            f"  cp --recursive --backup {shlex.quote(str(installation.etc))}/. /etc\n"
+            "  systemctl enable --now microblog\n"
+            "  systemctl restart caddy"
+        )
+
+    def _write_for_compose(self, file: Path) -> str:
+        """Writes the Caddyfile. Returns the steps that start the site."""
+        self._write(file.parent / compose.CADDYFILE, compose.render_caddyfile(_list_domains(file)))
+        return compose.START_STEPS
 
     def _begin(self, file: Path, questions: Questions) -> administrator.Administrator:
         """Checks the input and the servers, and only then writes `.env`."""
@@ -139,9 +163,7 @@ class Command(BaseCommand):
         else:
             self.stdout.write(f"Kept {path}, which differs. To renew it, delete it and run init.")
 
-    def _finish(
-        self, installation: system_files.Installation, admin: administrator.Administrator | None
-    ) -> None:
+    def _finish(self, start_steps: str, admin: administrator.Administrator | None) -> None:
         if admin:
             key = administrator.create(admin)
             self.stdout.write(f"\nCreated {admin.username}. Add this to an authenticator app now:")
@@ -154,10 +176,7 @@ class Command(BaseCommand):
         if os.geteuid() == 0:
             self.stdout.write("\nWarning: the service will run as root. Give it a user of its own.")
         self.stdout.write(
-            "\nTo start the site behind Caddy, run as root:\n"
-            f"  cp --recursive --backup {shlex.quote(str(installation.etc))}/. /etc\n"
-            "  systemctl enable --now microblog\n"
-            "  systemctl restart caddy\n"
+            f"\n{start_steps}\n"
             f"Then log in at {settings.SITE_URL}/login, where a checklist has the next steps.\n"
             f"The admin is at {settings.SITE_URL}/{settings.ADMIN_PATH}\n"
             f"{'Only members' if settings.MEMBERS_ONLY else 'Everyone'} can read the site.\n"
@@ -170,11 +189,15 @@ class Command(BaseCommand):
             )
 
 
-def _describe_installation(file: Path) -> system_files.Installation:
-    data, media = settings.DATA_DIR.absolute(), settings.MEDIA_ROOT.absolute()
+def _list_domains(file: Path) -> list[str]:
     hosts = [host.strip(".") for host in settings.ALLOWED_HOSTS if host != "*"]
     if not hosts:
         raise CommandError(f"ALLOWED_HOSTS: names no domain; add the site's domain in {file}")
+    return list(dict.fromkeys(hosts))
+
+
+def _describe_installation(file: Path) -> system_files.Installation:
+    data, media = settings.DATA_DIR.absolute(), settings.MEDIA_ROOT.absolute()
     assert settings.STATIC_ROOT  # the production settings set it
     return system_files.Installation(
         user=folders.find_username(os.geteuid()),
@@ -182,7 +205,7 @@ def _describe_installation(file: Path) -> system_files.Installation:
         script=folders.BASE_DIR / ("manage.py" if folders.IS_CHECKOUT else "__main__.py"),
         env_file=file,
         data_folders=[data] if media.is_relative_to(data) else [data, media],
-        domains=list(dict.fromkeys(hosts)),
+        domains=_list_domains(file),
         port=settings.PORT,
         static_files=settings.STATIC_ROOT.absolute(),
         backups=(settings.BACKUP_DIR or system_files.BACKUP_FOLDER).absolute(),
