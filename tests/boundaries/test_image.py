@@ -1,8 +1,5 @@
-"""The Dockerfile's steps in a plain folder, with this environment in place of /venv."""
+"""The image, built in a plain folder, as docker-compose.yml and Kubernetes use it."""
 
-import os
-import re
-import shutil
 import stat
 import subprocess
 import sys
@@ -16,14 +13,10 @@ import pytest
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
-from tests.support.commands import ROOT
-from tests.support.plugins.programs import require_program
+from tests.support.servers.image import become_user, build, read_environment
 from tests.support.servers.redis_server import own_redis  # noqa: F401
 from tests.support.visitors.pages_with_files import load_files
 from twitter_project.settings.local_keys import generate
-
-DOCKERFILE = (ROOT / "Dockerfile").read_text().replace("\\\n", " ")
-USER = int(re.findall(r"(?m)^USER (\d+)", DOCKERFILE)[0])
 
 
 @pytest.fixture
@@ -36,47 +29,6 @@ def image() -> Iterator[Path]:
         yield root
 
 
-def relocate(text: str, root: Path) -> str:
-    return text.replace("/venv/bin/python", sys.executable).replace("=/data", f"={root}/data")
-
-
-def build(root: Path) -> None:
-    stage = DOCKERFILE.split("\nFROM ")[1]
-    (root / "app").mkdir()
-    for name in re.findall(r"(?m)^COPY (\S+) ", stage):
-        subprocess.run(["cp", "-R", ROOT / name, root / "app"], check=True)
-    subprocess.run(["chmod", "-R", "a+rX", root / "app"], check=True)  # as in a usual clone
-    for command in re.findall(r"(?m)^RUN (.*/venv/bin/python .*)", stage):
-        script = ["/bin/sh", "-c", relocate(command, root)]
-        subprocess.run(script, cwd=root / "app", env={}, umask=0o022, check=True)
-
-
-def become_user(root: Path) -> list[str]:
-    """The start of a command that runs as a user who does not own the collected files.
-
-    Only root can change its user. For other users, the test of the modes has to suffice.
-    """
-    if os.geteuid() != 0:
-        return []
-    switch = [
-        str(require_program("setpriv")),
-        f"--reuid={USER}",
-        f"--regid={USER}",
-        "--clear-groups",
-        "env",
-    ]
-    probe = subprocess.run([*switch, sys.executable, "-c", "import django"], check=False)
-    if probe.returncode == 0:
-        for folder in ("data", "data/media"):  # SQLite, in place of PostgreSQL, has a lock there
-            shutil.chown(root / folder, USER)
-        return switch
-    # Python is in root's home. So the two users swap places, and root gives up its privileges.
-    subprocess.run(
-        ["chown", "-R", f"{USER}:{USER}", root / "app", root / "data/static"], check=True
-    )
-    return [switch[0], "--bounding-set=-all", "--inh-caps=-all"]
-
-
 @pytest.mark.long
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_redis")
@@ -86,8 +38,7 @@ def test_the_images_user_serves_pages_with_all_their_files(image: Path, settings
 
     volume, port, keys = image / "data/media", ports.find_free(), generate()
     volume.mkdir()
-    of_image = relocate(re.findall(r"(?m)^ENV PATH=\S+ (.*)", DOCKERFILE)[0], image)
-    environment = dict(word.split("=") for word in of_image.split()) | {
+    environment = read_environment(image) | {
         "DATABASE_URL": f"sqlite:///{volume}/db.sqlite3",
         "REDIS_URL": settings.REDIS_URL,
         "RABBITMQ_URL": "amqp://127.0.0.1:1/",

@@ -36,6 +36,31 @@ def read_commands(section: str, page: str = "one-server.md") -> list[list[str]]:
     return [block.splitlines() for block in re.findall(r"```sh\n(.*?)```", text, re.DOTALL)]
 
 
+def run_at_terminal(
+    words: list[str], folder: Path, environment: dict[str, str], inputs: list[str], status: int
+) -> str:
+    """Types and removes one of `inputs` at each prompt. Returns the output."""
+    terminal, other_end = pty.openpty()
+    streams = dict.fromkeys(("stdin", "stdout", "stderr"), other_end)
+    output = ""
+    with subprocess.Popen(
+        words, cwd=folder, env=environment, start_new_session=True, **streams
+    ) as process:
+        os.close(other_end)
+        with suppress(OSError):  # Linux raises it at the end of the output
+            while select.select([terminal], [], [], _TIMEOUT_SECONDS)[0]:
+                if not (chunk := os.read(terminal, 65536)):
+                    break
+                output += chunk.decode(errors="replace")
+                if output.endswith(": ") and inputs:
+                    os.write(terminal, f"{inputs.pop(0)}\n".encode())
+            else:
+                process.kill()
+    os.close(terminal)
+    assert process.returncode == status, f"{shlex.join(words)}\n{output}"
+    return output.replace("\r\n", "\n")
+
+
 class OneServer:
     def __init__(self, folder: Path, server_ports: Ports) -> None:
         self.folder, self.home, self.backups = folder, folder / "microblog", folder / "backups"
@@ -73,7 +98,8 @@ class OneServer:
         if command.startswith("make "):
             self._link_virtualenv()
         variables = self.variables if " init" in command else {}
-        return self._run_at_terminal(command, self._environment | variables, status)
+        environment = self._environment | variables
+        return run_at_terminal(shlex.split(command), self.home, environment, self.inputs, status)
 
     def stop(self) -> None:
         for stack in self._running.values():
@@ -81,6 +107,7 @@ class OneServer:
 
     def _relocate(self, command: str) -> str:
         command = command.replace("REPOSITORY_URL", str(self.folder / "repository"))
+        command = command.replace("COMMIT", "origin/main")
         postgres = f"postgres://microblog:{PASSWORD}@127.0.0.1:{self.server_ports.postgres}/"
         command = command.replace("postgres:///", postgres)
         return command.replace("/var/backups/microblog", str(self.backups))
@@ -94,27 +121,6 @@ class OneServer:
                 (environment / name).symlink_to(Path(sys.prefix, name))
         for name in ("made", "base"):
             (environment / name).touch()
-
-    def _run_at_terminal(self, command: str, environment: dict[str, str], status: int) -> str:
-        terminal, other_end = pty.openpty()
-        streams = dict.fromkeys(("stdin", "stdout", "stderr"), other_end)
-        words, output = shlex.split(command), ""
-        with subprocess.Popen(
-            words, cwd=self.home, env=environment, start_new_session=True, **streams
-        ) as process:
-            os.close(other_end)
-            with suppress(OSError):  # Linux raises it at the end of the output
-                while select.select([terminal], [], [], _TIMEOUT_SECONDS)[0]:
-                    if not (chunk := os.read(terminal, 65536)):
-                        break
-                    output += chunk.decode(errors="replace")
-                    if output.endswith(": ") and self.inputs:
-                        os.write(terminal, f"{self.inputs.pop(0)}\n".encode())
-                else:
-                    process.kill()
-        os.close(terminal)
-        assert process.returncode == status, f"{command}\n{output}"
-        return output.replace("\r\n", "\n")
 
     def _control(self, action: str, *units: str) -> None:
         for unit in units:
@@ -178,7 +184,7 @@ def one_server() -> Iterator[OneServer]:
         redis = stack.enter_context(subprocess.Popen(command, stdout=subprocess.DEVNULL))
         stack.callback(redis.kill)
 
-        _publish_working_tree(folder / "repository")
+        publish_working_tree(folder / "repository")
         wait_until(
             lambda: postgres.is_ready() and ports.accepts_connections(server_ports.redis),
             _TIMEOUT_SECONDS,
@@ -203,7 +209,7 @@ def commit_all(repository: Path) -> None:
         subprocess.run([*git, *words], env=environment, check=True)
 
 
-def _publish_working_tree(repository: Path) -> None:
+def publish_working_tree(repository: Path) -> None:
     listing = [
         require_program("git"),
         "ls-files",
