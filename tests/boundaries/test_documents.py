@@ -29,6 +29,8 @@ def test_a_document_names_files_that_exist(document: str) -> None:
 @pytest.mark.parametrize("document", DOCUMENTS)
 def test_a_document_links_to_files_and_sections_that_exist(document: str) -> None:
     for target, section in re.findall(r"\]\((?!http)([^)#]*)#?([^)]*)\)", read(document)):
+        if document.startswith("web/help/") and target.startswith("/"):
+            continue  # a page of the site, which tests/unit/web/site/test_help.py opens
         file = (ROOT / document).parent / target if target else ROOT / document
         assert file.exists(), target
         if section:

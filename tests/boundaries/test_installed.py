@@ -61,6 +61,7 @@ def test_it_serves_from_any_folder_with_its_data_in_the_users(tmp_path: Path) ->
             sheets = re.findall(r'<link rel="stylesheet" href="([^"]+)">', page)
 
             assert "a zebra crossing" in page
+            assert "Connect an app" in client.get("/help/apps").text
             assert sheets
             assert {client.get(sheet).headers["Content-Type"] for sheet in sheets} == {
                 'text/css; charset="utf-8"'

@@ -111,7 +111,7 @@ def test_a_phone_has_the_further_pages_under_more(open_browser: OpenBrowser) -> 
 
     bar.locator("summary").click()
 
-    for name in ("Lists", "Bookmarks", "Drafts", "Settings", "About"):
+    for name in ("Lists", "Bookmarks", "Drafts", "Settings", "Help", "About"):
         expect(bar.get_by_role("link", name=name)).to_be_in_viewport(ratio=1)
     bar.get_by_role("button", name="Log out").click()
     expect(bar.get_by_role("link", name="Log in")).to_be_visible()

@@ -22,7 +22,7 @@ KEEP_FEW_TWEETS = """() => {
 OPEN_TO_ALL = [
     "/", "/signup", "/login", "/forgot", "/forgot?sent=1", "/forgot?link=x", "/explore",
     "/about", "/about/design", "/tags/bread", "/@alice", "/nothing",
-    "/about/rules", "/release?link=x", "/unsubscribe?link=x",
+    "/about/rules", "/release?link=x", "/unsubscribe?link=x", "/help", "/help/reading",
 ]  # fmt: skip
 SIGNED_IN = [
     "/explore?q=bob&tab=people",

@@ -35,7 +35,7 @@ OPEN_ROUTES = """
 /about /about/rules /about/privacy /about/contact /about/design /about/manifest.json /about/offline
 /auth/edit /auth/password/new /terms /privacy-policy /login/code /login/passkey
 /login/sso /login/sso/back /login/sso/account /login/sso/link /login/sso/out /unsubscribe
-/about/site.css /about/images/<kind>-<digest>.png /favicon.ico /robots.txt
+/about/site.css /about/images/<kind>-<digest>.png /favicon.ico /robots.txt /help /help/<topic>
 /sw.js /avatars/<user_id>.svg /avatars/<user_id>.png /avatars/<user_id>/banner.png
 
 /site /docs /schema /health /ready
@@ -104,6 +104,7 @@ def fill(route: str, values: dict[str, str]) -> str:
         "id": values["user_id" if "/accounts/" in route else "tweet_id"],
         "app_label": "accounts",
         "kind": "icon",
+        "topic": "who-sees-what",
     }
     path = re.sub(r"<(\w+)>", lambda match: values.get(match[1], "1"), route)
     return f"{path}?q=snow&acct={values['name']}&ids={values['tweet_id']}&id[]={values['user_id']}"

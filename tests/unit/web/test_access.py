@@ -16,6 +16,7 @@ from web import urls
 
 OPEN = {
     "about/rules", "about/privacy", "about/contact", "release", "unsubscribe",
+    "help", "help/<slug:topic>",
     "", "about", "about/design", "explore", "forgot", "login", "logout", "settings",
     "settings/theme", "sidebar", "signup", "avatars/<int:user_id>.svg", "t/<tweet:tweet_id>",
     "tags/<str:tag>", "tags/<str:tag>/rss", "@<username:name>", "@<username:name>/replies",
@@ -52,6 +53,7 @@ def fill(route: str, author: User) -> str:
         "<int:request_id>": "1",
         "<str:names>": author.username,
         "<str:tag>": "bread",
+        "<slug:topic>": "writing",
         "<str:action>": "like" if route.startswith("t/") else "follow",
     }
     for name, value in values.items():

@@ -30,6 +30,7 @@ SOURCES: dict[str, Callable[[str], Iterator[str]]] = {
     "web/jinja2/**/*.html": read_template,
     "*/templates/**/*.html": read_template,
     "archives/writing/pages/*.html": read_template,
+    "web/help/*.md": read_template,
     "web/**/*.js": read_script,
     "web/*/**/*.py": read_python,
     "*/admin/*.py": read_python,
