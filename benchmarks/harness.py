@@ -52,7 +52,7 @@ class Comparison:
 
 @dataclass(frozen=True, kw_only=True)
 class Row:
-    """The definition of one benchmark, which is a row of the table in docs/performance.md."""
+    """The definition of one benchmark, which is a row of the table that `make bench` prints."""
 
     name: str  # for `make bench ONLY=…`
     quantity: str
