@@ -170,6 +170,11 @@ def test_a_site_without_federation_never_mentions_other_servers() -> None:
         assert not re.search("other server|→ Move", page.text(), re.IGNORECASE), path
 
 
+def test_an_unwritten_contact_page_says_whom_else_to_ask() -> None:
+    assert "ask a member whom you know" in read("/about/contact")
+    assert "ask a member" not in read("/about/rules")
+
+
 @pytest.mark.parametrize("name", ["nothing", "Writing", "writing.md", "..%2FREADME", "a/b"])
 def test_an_unknown_page_is_not_found(name: str) -> None:
     response = Client().get(f"/help/{name}", headers={"accept": "text/html"})
@@ -196,6 +201,7 @@ def test_the_username_help_stays_free() -> None:
         ({"REGISTRATION": "approval"}, "getting-started", "Apply for an account"),
         ({"PUSH": False}, "notifications", "sends no push notifications"),
         ({"DEFAULT_FROM_EMAIL": ""}, "logging-in", "sends no e-mail, so ask an administrator"),
+        ({"DEFAULT_FROM_EMAIL": ""}, "logging-in", "You cannot change your address yourself"),
         ({"SESSION_DAYS": 90}, "notifications", "after 89 days"),
         (SSO | {"OIDC_SESSION_DAYS": 7}, "logging-in", "through School at least once in 7 days"),
         (SSO | {"PASSWORD_LOGIN": False}, "logging-in", "Only administrators have a password"),
