@@ -14,7 +14,7 @@ def test_each_field_is_shown_and_hidden_on_its_own(open_browser: OpenBrowser) ->
 
     page.get_by_role("button", name="Show new password").click()
     expect(page.get_by_label("New password")).to_have_attribute("type", "text")
-    expect(page.get_by_label("Present password")).to_have_attribute("type", "password")
+    expect(page.get_by_label("Current password")).to_have_attribute("type", "password")
 
     page.get_by_role("button", name="Hide new password").press("Enter")
     expect(page.get_by_label("New password")).to_have_attribute("type", "password")

@@ -35,7 +35,7 @@ from web.visitors import (
     sign_out,
 )
 
-_THEMES = {"": "Those of the device", "light": "Light", "dark": "Dark"}
+_THEMES = {"": "Same as the device", "light": "Light", "dark": "Dark"}
 _TEXT_FIELDS: Final = ("display_name", "bio", "website", "location")
 _MAX_FIELDS = 4
 _LOGIN_METHODS = {
