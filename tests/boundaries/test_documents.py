@@ -49,6 +49,13 @@ def test_a_document_names_functions_that_exist(document: str) -> None:
             assert name in definitions(source), f"{file}:{name}"
 
 
+def test_no_list_in_the_manual_has_a_fenced_code_block() -> None:
+    """MkDocs would join its lines into one, without a warning."""
+    pages = [document for document in DOCUMENTS if document.startswith(("docs/", "web/help/"))]
+
+    assert [page for page in pages if re.search(r"(?m)^ +```", read(page))] == []
+
+
 def read(document: str) -> str:
     return (ROOT / document).read_text()
 
