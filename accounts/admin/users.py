@@ -58,7 +58,7 @@ class UserAdmin(LargeTableAdmin):
     show_facets = admin.ShowFacets.NEVER
     search_fields = ("username",)
     search_help_text = (
-        "an id, an e-mail address, or the start of a username, first name or last name"
+        "an id, an e-mail address, or the start of a username or of a word in a display name"
     )
     actions = ("suspend", "restore", "trust_email", correct_email)
     readonly_fields = (*_SUMMARY_FIELDS, "former_names", *_DETAIL_FIELDS)
