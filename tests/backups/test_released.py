@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.backups.installations import Installation
-from tests.formats.opening import assert_opens_intact
+from tests.formats.opening import assert_opens_intact, mark_long
 from tests.formats.people import is_app
 from tests.formats.responses import find_losses
 from tests.formats.starting import serve
@@ -48,7 +48,7 @@ def restore(
 
 
 @pytest.mark.demo
-@pytest.mark.parametrize("format", BACKED_UP)
+@pytest.mark.parametrize("format", mark_long(BACKED_UP))
 def test_a_backup_of_sqlite_restores(format: int, tmp_path: Path) -> None:
     site = restore(tmp_path, format, "sqlite", "--keep-sessions")
 

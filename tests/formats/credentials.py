@@ -35,3 +35,7 @@ class Credentials:
     authenticator_key: str = ""
     recovery_codes: list[str] = field(default_factory=list)  # the first one is spent
     passkey: dict[str, str] = field(default_factory=dict)  # its id and private key, in hexadecimal
+
+    # The fields below exist from format 6 on.
+    password_link: str = ""  # the administrator has made it for zelda
+    stamps: dict[str, str] = field(default_factory=dict)  # their ids, by the text of the quote

@@ -57,16 +57,25 @@ def find_in_feed(site: Site, text: str) -> Json | None:
     return next((tweet for tweet in tweets if tweet["content"].startswith(text)), None)
 
 
-def _send(site: Site, person: Person, type: str, object: object, **properties: object) -> Json:
-    activity = person.activity(type, object, **properties)
-    assert deliver(site, person, activity) == 202
+def send(
+    site: Site,
+    person: Person,
+    type: str,
+    object: object,
+    *,
+    at: float | None = None,
+    **more: object,
+) -> Json:
+    """Sends a new activity to the site, whose clock shows `at`, and returns that activity."""
+    activity = person.activity(type, object, **more)
+    assert deliver(site, person, activity, at=at) == 202
     return activity
 
 
 def _follow(site: Site, dora: Person, others: list[Person], credentials: Credentials) -> None:
     trent = actor_of(site, "trent")
     for person in (dora, *others):
-        follow = _send(site, person, "Follow", trent)
+        follow = send(site, person, "Follow", trent)
         wait_for_activity(person.peer, "Accept", follow["id"])
     headers = dora.sign(trent)
     del headers["host"]
@@ -76,23 +85,23 @@ def _follow(site: Site, dora: Person, others: list[Person], credentials: Credent
     wait_until(lambda: find_remote_user(site, dora)["avatar_url"], 60)
     site.do("trent", "POST", "/follow", following_id=find_remote_user(site, dora)["id"])
     credentials.activities["follow"] = follow = wait_for_activity(dora.peer, "Follow")
-    _send(site, dora, "Accept", follow)
+    send(site, dora, "Accept", follow)
 
 
 def _exchange_posts(site: Site, dora: Person, credentials: Credentials) -> list[str]:
     trent, peer = actor_of(site, "trent"), dora.peer
     shared = site.post("trent", SHARED_TWEET)
     shared_uri = wait_for_activity(peer, "Create", SHARED_TWEET)["object"]["id"]
-    credentials.activities["like"] = _send(site, dora, "Like", shared_uri)
-    _send(site, dora, "Create", dora.note("A remote reply", mentions=[trent], inReplyTo=shared_uri))
-    _send(site, dora, "Flag", [trent, shared_uri], content=REMOTE_REPORT)
+    credentials.activities["like"] = send(site, dora, "Like", shared_uri)
+    send(site, dora, "Create", dora.note("A remote reply", mentions=[trent], inReplyTo=shared_uri))
+    send(site, dora, "Flag", [trent, shared_uri], content=REMOTE_REPORT)
 
     deleted = dora.note("Deleted on its own server")
-    credentials.activities["deleted"] = _send(site, dora, "Create", deleted)
-    _send(site, dora, "Delete", deleted["id"])
+    credentials.activities["deleted"] = send(site, dora, "Create", deleted)
+    send(site, dora, "Delete", deleted["id"])
 
     tag = [{"type": "Hashtag", "name": "#owls"}]
-    _send(site, dora, "Create", dora.note(REMOTE_POST, attachment=serve_image(peer), tag=tag))
+    send(site, dora, "Create", dora.note(REMOTE_POST, attachment=serve_image(peer), tag=tag))
     wait_until(lambda: (find_in_feed(site, REMOTE_POST) or {}).get("media"), 60)
     remote = find_in_feed(site, REMOTE_POST)["id"]
     site.do("trent", "POST", f"/tweet/{remote}/like")

@@ -31,19 +31,22 @@ from deploy.local.probes import responds
 from tests.formats import (
     apps_4,
     federating_5,
+    federating_6,
     moderating_4,
     reading,
     reading_4,
     reading_5,
+    reading_6,
     writing,
     writing_3,
     writing_4,
     writing_5,
+    writing_6,
 )
 from tests.formats.credentials import Credentials
 from tests.formats.loopback import Servers, run_servers
 from tests.formats.people import SITE_URL, Site
-from tests.formats.remote_sites import StoredProvider, run_peers
+from tests.formats.remote_sites import StoredProvider, run_peers, run_peers_of_format_6
 from tests.formats.stored import (
     BACKED_UP_ENV,
     CREDENTIALS,
@@ -118,7 +121,7 @@ def make(format: int, folder: Path, url: str, *, club: bool) -> None:
         environment |= ONLY_LOOPBACK_REQUESTS
         if club:
             checkout = Checkout(folder, environment | CLUB_VARIABLES)
-            _write_and_read_club(checkout, data)
+            _write_and_read_club(format, checkout, servers, data)
         else:
             checkout = Checkout(folder, environment | servers.environment)
             _write_and_read(format, checkout, servers, data)
@@ -160,6 +163,7 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
             moderating_4.write(site, credentials)
             format_4_ids += apps_4.write(site, servers, credentials)
             format_5_ids = _write_format_5(site, servers, credentials) if format >= 5 else []
+            format_6_ids = _write_format_6(site, servers, credentials) if format >= 6 else []
             writing_4.leave_mails_waiting(site, servers)
 
     with checkout.serve() as site.address:
@@ -167,6 +171,7 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
         if format >= 4:
             reads += reading_4.read_all(site, format_4_ids)
             reads += reading_5.read_all(site, format_5_ids) if format >= 5 else []
+            reads += reading_6.read_all(site, format_6_ids) if format >= 6 else []
             apps_4.begin_sessions(site, credentials)
             (data / CREDENTIALS).write_text(json.dumps(asdict(credentials)))
         reads += reading.read_files(site, reads)
@@ -181,11 +186,17 @@ def _write_format_5(site: Site, servers: Servers, credentials: Credentials) -> l
     return tweets
 
 
-def _write_and_read_club(checkout: Checkout, data: Path) -> None:
+def _write_format_6(site: Site, servers: Servers, credentials: Credentials) -> list[str]:
+    tweets = writing_6.write(site, credentials)
+    with run_peers_of_format_6(servers.authority) as peers:
+        return tweets + federating_6.write(site, *peers, credentials)
+
+
+def _write_and_read_club(format: int, checkout: Checkout, servers: Servers, data: Path) -> None:
     # The passkey device's module imports models. The checkout must not inherit these settings.
     with patch.dict("os.environ", DJANGO_SETTINGS_MODULE="twitter_project.settings.test_embedded"):
         django.setup()
-    club_5 = import_module("tests.formats.club_5")
+    club_5, club_6 = (import_module(f"tests.formats.club_{number}") for number in (5, 6))
 
     credentials = Credentials()
     with StoredProvider() as provider:
@@ -194,8 +205,12 @@ def _write_and_read_club(checkout: Checkout, data: Path) -> None:
             club_5.register(site)
             checkout.succeed("shell", "-c", club_5.PROMOTING)
             club_5.write(site, provider, credentials)
+        if format >= 6:
+            checkout.environment["EMAIL_URL"] = servers.environment["EMAIL_URL"]
+            with checkout.serve(REGISTRATION="open", **provider.variables) as site.address:
+                club_6.write(site, servers)
         with checkout.serve(**provider.variables) as site.address:
-            reads = list(club_5.read_all(site))
+            reads = [*club_5.read_all(site), *(club_6.read_all(site) if format >= 6 else ())]
     (data / CREDENTIALS).write_text(json.dumps(asdict(credentials)))
     (data / RESPONSES_FILE).write_text("\n".join(map(json.dumps, reads)))
 

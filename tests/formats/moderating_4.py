@@ -60,12 +60,17 @@ def _invite(site: Site, credentials: Credentials) -> None:
         (OPEN_INVITATION, 2, APPELLANT),
         (USED_INVITATION, 1, SUSPENDED_FOR_A_WEEK),
     ):
-        form = {"note": note, "max_uses": uses, "expires_at": in_days(7)[:16]}
-        site.submit("/admin/accounts/invitation/add/", **form)
-        page = site.ask(MODERATOR, "GET", "/admin/accounts/invitation/").text
-        [code] = set(re.findall(r"invitation=([\w-]+)", page)) - {*credentials.invitations.values()}
-        credentials.invitations[note] = code
-        site.register(invitee, invitation=code)
+        site.register(invitee, invitation=create_invitation(site, credentials, note, max_uses=uses))
+
+
+def create_invitation(site: Site, credentials: Credentials, note: str, *, max_uses: int) -> str:
+    """Saves the new invitation's code in the credentials, and returns it."""
+    form = {"note": note, "max_uses": max_uses, "expires_at": in_days(7)[:16]}
+    site.submit("/admin/accounts/invitation/add/", **form)
+    page = site.ask(MODERATOR, "GET", "/admin/accounts/invitation/").text
+    [code] = set(re.findall(r"invitation=([\w-]+)", page)) - {*credentials.invitations.values()}
+    credentials.invitations[note] = code
+    return str(code)
 
 
 def case_of(site: Site, name: str) -> str:

@@ -1,16 +1,19 @@
 """Runs the current code on data in an old format, and checks that the data is intact and usable."""
 
 import sqlite3
+from collections.abc import Collection, Iterable
 from contextlib import ExitStack, closing
 from pathlib import Path
 
+import pytest
+
 from deploy.local.conditions import wait_until
-from tests.formats import postgresql, using, using_5
+from tests.formats import postgresql, using, using_5, using_6
 from tests.formats.loopback import run_servers
-from tests.formats.remote_sites import run_peers
+from tests.formats.remote_sites import run_peers, run_peers_of_format_6
 from tests.formats.responses import find_losses
 from tests.formats.starting import serve, start
-from tests.formats.stored import Vendor, find_time, read_credentials, read_responses
+from tests.formats.stored import COMMITS, Vendor, find_time, read_credentials, read_responses
 from tests.formats.variables import ONLY_LOOPBACK_REQUESTS, variables_of
 
 # Points the stored push endpoints at this test's server, because their original port may belong to
@@ -18,6 +21,15 @@ from tests.formats.variables import ONLY_LOOPBACK_REQUESTS, variables_of
 _MOVE_ENDPOINTS_SQL = """
     UPDATE notifications_subscription SET endpoint = replace(endpoint, '{old}', '{new}')
 """
+
+
+def mark_long(formats: Iterable[int], *, also: Collection[int] = ()) -> list[object]:
+    """Returns a test's parameters. From format 5 on, all formats but the newest are `long`.
+
+    This keeps `make test-system` from growing with each release.
+    """
+    long = {*range(5, max(COMMITS)), *also}
+    return [pytest.param(old, marks=pytest.mark.long) if old in long else old for old in formats]
 
 
 def assert_opens_intact(
@@ -57,6 +69,8 @@ def assert_opens_intact(
                 using.use_format_4(site, credentials, before, format)
             if format >= 5:
                 using_5.use_format_5(site, credentials)
+            if format >= 6:
+                using_6.use_format_6(site, credentials)
         if format < 4:
             return
 
@@ -75,12 +89,17 @@ def assert_opens_intact(
             if format >= 5:
                 peers = stack.enter_context(run_peers(servers.authority))
                 dora, sam = using_5.load_people(credentials, *peers)
+            if format >= 6:
+                peers = stack.enter_context(run_peers_of_format_6(servers.authority))
+                people = using_6.load_people(credentials, *peers)
             site = stack.enter_context(serve(folder, at=at, **environment))
             site.use_tokens(credentials.tokens)
             using.receive_pushes_and_mails(site, credentials, before, servers)
             if format >= 5:
                 using_5.receive_unread_mail(servers)
                 using_5.federate(site, credentials, dora, sam, at)
+            if format >= 6:
+                using_6.federate(site, credentials, people, at)
 
 
 def _resume_federation(folder: Path, at: float, environment: dict[str, str]) -> None:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
-from tests.formats import moderating_4, writing_5
+from tests.formats import moderating_4, writing_5, writing_6
 from tests.formats.people import MODERATOR, Site
 from tests.formats.writing import DELETED, SUSPENDED
 from tests.formats.writing_3 import SPAMMER, TEXTS_FOR_MODERATORS, TRANSIENT
@@ -15,8 +15,9 @@ _TEXTS_OF_THE_ADMIN = (
     *TEXTS_FOR_MODERATORS,
     *moderating_4.TEXTS_FOR_MODERATORS,
     *writing_5.TEXTS_FOR_MODERATORS,
+    *writing_6.TEXTS_FOR_MODERATORS,
 )
-_CANNOT_LOG_IN = (DELETED, SUSPENDED, moderating_4.SUSPENDED_FOR_A_WEEK)
+_CANNOT_LOG_IN = (DELETED, SUSPENDED, moderating_4.SUSPENDED_FOR_A_WEEK, writing_6.HAS_LEFT)
 _OWN_LISTS_OF_FORMAT_2 = {
     "bob": (
         "notifications",

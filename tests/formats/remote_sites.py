@@ -1,4 +1,4 @@
-"""The other servers whose URLs format 5 stores: two ActivityPub peers, and a provider of log-ins.
+"""The other servers whose URLs the formats store: ActivityPub peers, and a provider of log-ins.
 
 They listen on fixed ports, so that the stored URLs lead to the test's own servers.
 """
@@ -25,8 +25,10 @@ from tests.support.servers.small_provider import SmallProvider
 _PORT = 25_443
 _MAX_WAIT_SECONDS = 600
 FRIENDLY_IP, SUSPENDED_IP = "127.0.5.21", "127.0.5.22"
+LARGE_IP, SMALL_IP = "127.0.5.23", "127.0.5.24"  # from format 6 on
+LARGE_HOST = f"{LARGE_IP}:{_PORT}"
 # The site accepts an IP address as a host only if `OUTGOING_ALLOW` has it.
-PEER_NETWORKS = f"{FRIENDLY_IP}/32,{SUSPENDED_IP}/32"
+PEER_NETWORKS = ",".join(f"{ip}/32" for ip in (FRIENDLY_IP, SUSPENDED_IP, LARGE_IP, SMALL_IP))
 
 
 class _OnFixedPort(LoopbackSite):
@@ -63,9 +65,16 @@ def run_peers(authority: Authority) -> Iterator[tuple[Peer, Peer]]:
         yield friendly, bad
 
 
+@contextmanager
+def run_peers_of_format_6(authority: Authority) -> Iterator[tuple[Peer, Peer]]:
+    """Yields the peer with many people, and the peer with one."""
+    with StoredPeer(authority, LARGE_IP) as large, StoredPeer(authority, SMALL_IP) as small:
+        yield large, small
+
+
 def save_people(credentials: Credentials, *people: Person) -> None:
     """Saves the actors' documents, and the private key that they share."""
-    credentials.actors = {
+    credentials.actors |= {
         person.document["preferredUsername"]: person.document for person in people
     }
     key = rsa_key().private_bytes(

@@ -11,20 +11,15 @@ import pytest
 from django.conf import settings
 
 from tests.formats import postgresql
-from tests.formats.opening import assert_opens_intact
+from tests.formats.opening import assert_opens_intact, mark_long
 from tests.formats.stored import COMMITS, WITH_CLUB, unpack
 from tests.formats.using_club import assert_club_opens_intact
 from tests.support.commands import run
 
-
-def list_formats(*, long: set[int]) -> list[object]:
-    return [pytest.param(old, marks=pytest.mark.long) if old in long else old for old in COMMITS]
-
-
 # Format 1 goes through every migration that format 2 needs.
-ON_SQLITE = list_formats(long={2})
+ON_SQLITE = mark_long(COMMITS, also={2})
 # Every new migration runs on the newer formats, too.
-ON_POSTGRESQL = list_formats(long={1, 2})
+ON_POSTGRESQL = mark_long(COMMITS, also={1, 2})
 
 
 @pytest.mark.slow
@@ -38,7 +33,7 @@ def test_sqlite_answers_as_before(format: int, tmp_path: Path) -> None:
 
 @pytest.mark.slow
 @pytest.mark.demo
-@pytest.mark.parametrize("format", WITH_CLUB)
+@pytest.mark.parametrize("format", mark_long(WITH_CLUB))
 def test_the_club_opens_on_sqlite(format: int, tmp_path: Path) -> None:
     unpack(format, "sqlite", tmp_path / "var", club=True)
 

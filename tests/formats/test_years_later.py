@@ -7,14 +7,24 @@ from pathlib import Path
 import pytest
 
 from deploy.local.conditions import wait_until
-from tests.formats import club_5, federating_5, moderating_4, postgresql, writing_4, writing_5
+from tests.formats import (
+    club_5,
+    federating_5,
+    federating_6,
+    moderating_4,
+    postgresql,
+    using_6,
+    writing_4,
+    writing_5,
+    writing_6,
+)
 from tests.formats.app_responses import correct_statuses
 from tests.formats.apps_4 import HEIDI_APP
 from tests.formats.clients import Browser
 from tests.formats.credentials import Credentials
 from tests.formats.people import MODERATOR, Json, Site, email_of, password_of
 from tests.formats.reading import Read
-from tests.formats.remote_sites import StoredProvider
+from tests.formats.remote_sites import LARGE_HOST, StoredProvider
 from tests.formats.responses import find_losses
 from tests.formats.starting import serve
 from tests.formats.stored import COMMITS, WITH_CLUB, Vendor, find_time, read_credentials, unpack
@@ -41,6 +51,7 @@ CHANGING = (
     *writing_4.PEOPLE,
     *writing_5.PEOPLE,
     writing_5.NEW_NAME,
+    *writing_6.PEOPLE,
     moderating_4.APPELLANT,
     moderating_4.SUSPENDED_FOR_A_WEEK,
 )
@@ -105,6 +116,8 @@ def test_what_is_due_happens_once_and_the_rest_stays(
             assert_format_4_has_aged(site, credentials, before, format)
         if format >= 5:
             assert_format_5_has_aged(site, credentials)
+        if format >= 6:
+            assert_format_6_has_aged(site, credentials)
 
 
 @pytest.mark.slow
@@ -165,6 +178,22 @@ def assert_format_5_has_aged(site: Site, credentials: Credentials) -> None:
     assert credentials.listed_session_id not in [session["id"] for session in sessions]
     # Trent has liked the remote post and replied to it, so it is not pruned.
     assert federating_5.find_in_feed(site, federating_5.REMOTE_POST)
+
+
+def assert_format_6_has_aged(site: Site, credentials: Credentials) -> None:
+    for name in writing_6.PEOPLE:
+        site.log_in(name)
+    assert using_6.try_password_link(site, credentials) == 422
+    assert using_6.try_log_in(site, writing_6.HAS_LEFT) == 401
+    assert writing_5.find_tweet(site, "zelda", writing_6.NAMED_POLL)["poll"]["ended"]
+    assert using_6.read_choices(site) == {"xavier": [0, 9], writing_6.HAS_LEFT: [4, 9]}
+    assert len(writing_5.find_tweet(site, "zelda", writing_6.TEN_PHOTOS)["media"]) == 10
+    assert len(read_own(site, "xavier", "aliases")["aliases"]) == 1
+    assert site.ask("xavier", "POST", "/users/nadia/follow").status_code == 422
+
+    # The failed attempts and the failing inbox are pruned.
+    page = site.ask(MODERATOR, "GET", federating_6.host_page_of(LARGE_HOST))
+    assert (page.status_code, writing_6.FAILING_INBOX in page.text) == (200, False)
 
 
 def list_lasting(before: list[Read], format: int) -> list[Read]:

@@ -10,9 +10,10 @@ from django_otp.oath import TOTP
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from tests.formats import club_5
+from tests.formats import club_5, club_6
 from tests.formats.club_5 import open_browser
 from tests.formats.credentials import Credentials
+from tests.formats.loopback import run_servers
 from tests.formats.people import Site, email_of, password_of
 from tests.formats.remote_sites import StoredProvider
 from tests.formats.responses import find_losses
@@ -23,7 +24,8 @@ from tests.support.features.factors import PasskeyDevice
 from tests.support.servers.small_provider import SmallProvider
 
 # The code with which bob added his app is spent, so the clock starts in a later step of the app.
-_MIN_SECONDS_LATER = 60
+# A waiting mail is due after half an hour at most.
+_MIN_SECONDS_LATER = 1800
 
 
 def assert_club_opens_intact(
@@ -37,13 +39,17 @@ def assert_club_opens_intact(
     credentials = read_credentials(format, vendor, club=True)
     at = find_time(format, vendor, club=True) + max(later, _MIN_SECONDS_LATER)
 
-    with StoredProvider() as provider:
+    with StoredProvider() as provider, run_servers(folder) as servers:
         environment = {"DATABASE_URL": url, **CLUB_VARIABLES, **provider.variables}
+        if format >= 6:
+            environment["EMAIL_URL"] = servers.environment["EMAIL_URL"]
         with serve(folder, "--migrate", at=at, **environment) as site:
             assert find_losses(site, before, format=format) == []
             _assert_pages_show_the_club(site)
             use_factors(site, credentials)
             use_identities(site, provider)
+            if format >= 6:
+                club_6.use_broadcasts(site, servers)
 
     # The stored mark keeps a start without the variable from publishing the tweets.
     opened = start(folder, "serve", "--port", str(ports.find_free()), at=at, DATABASE_URL=url)
