@@ -4,6 +4,7 @@ import asyncio
 import json
 import queue
 import threading
+import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from types import MappingProxyType
@@ -160,9 +161,10 @@ class Client:
             return None
 
     def next(self, seconds: float = TIMEOUT_SECONDS) -> dict[str, Any]:
-        """Returns the next event that is not a ping."""
+        """Returns the next event that is not a ping. Pings do not extend the wait."""
+        deadline = time.monotonic() + seconds
         while True:
-            event = self._read(self._connection.receive(seconds))
+            event = self._read(self._connection.receive(max(0, deadline - time.monotonic())))
             self.last_id = event["id"]
             if event["event"] != "ping":
                 return event

@@ -325,9 +325,11 @@ def test_a_repeated_message_notifies_once(
     Person(carol).like(tweet_id)
     likes = pending(notifications)
     handle([(worker, [delivery]) for worker, delivery in likes])
-    handle([(worker, [delivery]) for worker, delivery in likes])
+    # Read first, because the hub sends only the last of the counts that it reads together.
+    events = [client.next(), client.next()]
 
-    events = [client.next() for _ in range(3)]
+    handle([(worker, [delivery]) for worker, delivery in likes])
+    events.append(client.next())
 
     assert [event["event"] for event in events] == ["notification", "unread", "unread"]
 
