@@ -10,11 +10,7 @@ so the next release empties these tables.
 
 CORRECTIONS: dict[str, dict[str, str]] = {
     "http": {},
-    "mastodon": {
-        "GET /api/v1/directory > response 200 > items: type was null, is object": (
-            "The list was always empty, so no program has read an item of it."
-        ),
-    },
+    "mastodon": {},
     "grpc": {},
     "commands": {},
     "variables": {},

@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
+# Written by `python -m tests.released.make 25616f37`. Do not edit.
 make audit-deps:
   PYTHON: {}
 make bench:
@@ -22,6 +22,8 @@ make check-format:
 make check-imports:
   PYTHON: {}
 make check-lint:
+  PYTHON: {}
+make check-manual:
   PYTHON: {}
 make check-migrations:
   PYTHON: {}
@@ -82,8 +84,10 @@ make stack-status:
 make stack-stop:
   PYTHON: {}
 make test:
+  APP: {}
   COVERAGE: {}
   FULL: {}
+  PART: {}
   PYTHON: {}
 make test-clients:
   PYTHON: {}
@@ -192,6 +196,7 @@ manage.py identities unlink:
 manage.py init:
   --admin-email: {values: 1 to 1}
   --admin-username: {values: 1 to 1}
+  --compose: {values: 0 to 0}
   --database-url: {values: 1 to 1}
   --domain: {values: 1 to 1}
   --email-from: {values: 1 to 1}
@@ -385,7 +390,9 @@ python -m deploy.stack start:
 python -m deploy.stack status: {}
 python -m deploy.stack stop: {}
 python -m deploy.test:
+  --app: {values: 1 to 1}
   --coverage: {values: 0 to 0}
   --full: {values: 0 to 0}
   --no-services: {values: 0 to 0}
+  --part: {values: 1 to 1}
   --system: {values: 0 to 0}

@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
+# Written by `python -m tests.released.make 25616f37`. Do not edit.
 accounts.Reads.count_follow_requests: operation
 accounts.Reads.count_totals: operation
 accounts.Reads.count_waiting: operation
@@ -21,9 +21,12 @@ accounts.Reads.get_sso_logout: operation
 accounts.Reads.get_user: operation
 accounts.Reads.get_usernames: operation
 accounts.Reads.hello: operation
+accounts.Reads.list_aliases: operation
 accounts.Reads.list_announcements: operation
 accounts.Reads.list_apps: operation
 accounts.Reads.list_blocks: operation
+accounts.Reads.list_directory: operation
+accounts.Reads.list_directory_in_order: operation
 accounts.Reads.list_domain_blocks: operation
 accounts.Reads.list_featured_tags: operation
 accounts.Reads.list_filter_groups: operation
@@ -36,6 +39,7 @@ accounts.Reads.list_following_of: operation
 accounts.Reads.list_lists: operation
 accounts.Reads.list_members: operation
 accounts.Reads.list_mutes: operation
+accounts.Reads.list_password_links: operation
 accounts.Reads.list_sessions: operation
 accounts.Reads.list_tags: operation
 accounts.Reads.look_up_profiles: operation
@@ -49,6 +53,7 @@ accounts.Reads.read_sso_intent: operation
 accounts.Reads.search_people: operation
 accounts.Reads.suggest: operation
 accounts.Writes.accept_request: operation
+accounts.Writes.add_alias: operation
 accounts.Writes.add_authenticator: operation
 accounts.Writes.add_member: operation
 accounts.Writes.add_passkey: operation
@@ -60,6 +65,7 @@ accounts.Writes.begin_sso: operation
 accounts.Writes.block: operation
 accounts.Writes.block_domain: operation
 accounts.Writes.cancel_email_change: operation
+accounts.Writes.cancel_move: operation
 accounts.Writes.change_email: operation
 accounts.Writes.change_follow: operation
 accounts.Writes.change_password: operation
@@ -73,6 +79,7 @@ accounts.Writes.delete_account: operation
 accounts.Writes.delete_filter: operation
 accounts.Writes.delete_filter_group: operation
 accounts.Writes.delete_list: operation
+accounts.Writes.dismiss_email_notice: operation
 accounts.Writes.dismiss_setup: operation
 accounts.Writes.dismiss_suggestion: operation
 accounts.Writes.end_session: operation
@@ -86,11 +93,13 @@ accounts.Writes.follow_user: operation
 accounts.Writes.forgot_password: operation
 accounts.Writes.issue_app_token: operation
 accounts.Writes.link_identity: operation
+accounts.Writes.link_identity_by_mail: operation
 accounts.Writes.log_in: operation
 accounts.Writes.log_in_by_passkey: operation
 accounts.Writes.log_in_suspended: operation
 accounts.Writes.log_out: operation
 accounts.Writes.mark_announcement_read: operation
+accounts.Writes.move_away: operation
 accounts.Writes.mute: operation
 accounts.Writes.refresh_session: operation
 accounts.Writes.refuse_request: operation
@@ -99,6 +108,7 @@ accounts.Writes.register_app: operation
 accounts.Writes.register_by_app: operation
 accounts.Writes.register_identity: operation
 accounts.Writes.release_email: operation
+accounts.Writes.remove_alias: operation
 accounts.Writes.remove_app: operation
 accounts.Writes.remove_authenticator: operation
 accounts.Writes.remove_follower: operation
@@ -112,6 +122,7 @@ accounts.Writes.reset_password: operation
 accounts.Writes.revoke_app_token: operation
 accounts.Writes.save_filter_group: operation
 accounts.Writes.save_position: operation
+accounts.Writes.stop_broadcast_mail: operation
 accounts.Writes.turn_off_two_factor: operation
 accounts.Writes.turn_on_two_factor: operation
 accounts.Writes.unblock: operation
@@ -137,11 +148,24 @@ archives.Writes.start_export: operation
 archives.Writes.start_import: operation
 archives.Writes.start_import_with_deleted_tweets: operation
 federation.Reads.get_lookup: operation
+federation.Reads.poll_fill: operation
 federation.Reads.poll_lookup: operation
+federation.Writes.check_person: operation
+federation.Writes.start_fill: operation
 federation.Writes.start_lookup: operation
 federation_service.Federation: service
+federation_service.Federation.FindUndeliverable: federation_service.FindUndeliverableReq -> federation_service.FindUndeliverableRes
+federation_service.Federation.GetActors: federation_service.GetActorsReq -> federation_service.GetActorsRes
 federation_service.Federation.GetBacklog: federation_service.GetBacklogReq -> federation_service.GetBacklogRes
 federation_service.Federation.LookUpForImport: federation_service.LookUpForImportReq -> federation_service.LookUpForImportRes
+federation_service.FindUndeliverableReq: message
+federation_service.FindUndeliverableReq.user_ids: repeated string = 1
+federation_service.FindUndeliverableRes: message
+federation_service.FindUndeliverableRes.user_ids: repeated string = 1
+federation_service.GetActorsReq: message
+federation_service.GetActorsReq.user_ids: repeated string = 1
+federation_service.GetActorsRes: message
+federation_service.GetActorsRes.actors: repeated federation_service.RemoteActorStruct = 1
 federation_service.GetBacklogReq: message
 federation_service.GetBacklogRes: message
 federation_service.GetBacklogRes.has_backlog: bool = 1
@@ -155,7 +179,15 @@ federation_service.LookupResultStruct.failure: string = 4
 federation_service.LookupResultStruct.handle: string = 2
 federation_service.LookupResultStruct.query: string = 1
 federation_service.LookupResultStruct.tweet_id: string = 3
+federation_service.RemoteActorStruct: message
+federation_service.RemoteActorStruct.has_moved: bool = 4
+federation_service.RemoteActorStruct.id: string = 1
+federation_service.RemoteActorStruct.is_fresh: bool = 5
+federation_service.RemoteActorStruct.is_reachable: bool = 6
+federation_service.RemoteActorStruct.local_aliases: repeated string = 3
+federation_service.RemoteActorStruct.uri: string = 2
 federation_service.proto: package federation_service
+feed.Reads.read_everybody: operation
 feed.Reads.read_feed: operation
 feed.Reads.read_list_feed: operation
 media.Reads.get_media: operation
@@ -510,6 +542,11 @@ people_api.UpdateProfileReq.messages_from: optional string = 8
 people_api.UpdateProfileReq.website: optional string = 3
 people_api.proto: package people_api
 search.Reads.search: operation
+tweet_service.AddRemoteVoteReq: message
+tweet_service.AddRemoteVoteReq.names: repeated string = 3
+tweet_service.AddRemoteVoteReq.tweet_id: string = 2
+tweet_service.AddRemoteVoteReq.user_id: string = 1
+tweet_service.AddRemoteVoteRes: message
 tweet_service.AmongIds: message
 tweet_service.AmongIds.ids: repeated string = 1
 tweet_service.AttachRemoteImageReq: message
@@ -523,6 +560,10 @@ tweet_service.DeleteRemoteTweetReq.frees_uri: bool = 3
 tweet_service.DeleteRemoteTweetReq.uri: string = 2
 tweet_service.DeleteRemoteTweetReq.user_id: string = 1
 tweet_service.DeleteRemoteTweetRes: message
+tweet_service.DetachRemoteQuoteReq: message
+tweet_service.DetachRemoteQuoteReq.quote_id: string = 2
+tweet_service.DetachRemoteQuoteReq.user_id: string = 1
+tweet_service.DetachRemoteQuoteRes: message
 tweet_service.EarlierVersionStruct: message
 tweet_service.EarlierVersionStruct.content: string = 3
 tweet_service.EarlierVersionStruct.content_warning: string = 4
@@ -606,6 +647,12 @@ tweet_service.GetLinksReq: message
 tweet_service.GetLinksReq.tweet_ids: repeated string = 1
 tweet_service.GetLinksRes: message
 tweet_service.GetLinksRes.links: repeated tweet_service.LinkStruct = 1
+tweet_service.GetPublicEntriesReq: message
+tweet_service.GetPublicEntriesReq.before_id: string = 1
+tweet_service.GetPublicEntriesReq.limit: int32 = 2
+tweet_service.GetPublicEntriesRes: message
+tweet_service.GetPublicEntriesRes.author_ids: repeated fixed64 = 2
+tweet_service.GetPublicEntriesRes.ids: repeated fixed64 = 1
 tweet_service.GetSiteIdReq: message
 tweet_service.GetSiteIdRes: message
 tweet_service.GetSiteIdRes.began_empty: bool = 2
@@ -718,6 +765,7 @@ tweet_service.RemoteMentionStruct.is_unavailable: bool = 3
 tweet_service.RemoteMentionStruct.name: string = 2
 tweet_service.RemoteMentionStruct.user_id: uint64 = 1
 tweet_service.RemotePostStruct: message
+tweet_service.RemotePostStruct.consent: string = 47
 tweet_service.RemotePostStruct.content_warning: string = 13
 tweet_service.RemotePostStruct.files: repeated tweet_service.RemoteFileStruct = 9
 tweet_service.RemotePostStruct.is_wanted: bool = 12
@@ -725,7 +773,12 @@ tweet_service.RemotePostStruct.language: string = 15
 tweet_service.RemotePostStruct.mentions: repeated tweet_service.RemoteMentionStruct = 8
 tweet_service.RemotePostStruct.parent_id: uint64 = 10
 tweet_service.RemotePostStruct.parent_url: string = 11
+tweet_service.RemotePostStruct.poll: string = 40
 tweet_service.RemotePostStruct.published_ms: int64 = 6
+tweet_service.RemotePostStruct.quote_policy: string = 48
+tweet_service.RemotePostStruct.quote_url: string = 45
+tweet_service.RemotePostStruct.quoted_id: uint64 = 46
+tweet_service.RemotePostStruct.restates_policy: bool = 49
 tweet_service.RemotePostStruct.sensitive: bool = 14
 tweet_service.RemotePostStruct.text: string = 4
 tweet_service.RemotePostStruct.uri: string = 2
@@ -749,6 +802,11 @@ tweet_service.SaveRemoteTweetsRes.IdsEntry: message
 tweet_service.SaveRemoteTweetsRes.IdsEntry.key: uint32 = 1
 tweet_service.SaveRemoteTweetsRes.IdsEntry.value: string = 2
 tweet_service.SaveRemoteTweetsRes.ids: repeated tweet_service.SaveRemoteTweetsRes.IdsEntry = 1
+tweet_service.SetRemotePinsReq: message
+tweet_service.SetRemotePinsReq.tweet_ids: repeated string = 2
+tweet_service.SetRemotePinsReq.user_id: string = 1
+tweet_service.SetRemotePinsRes: message
+tweet_service.SetRemotePinsRes.has_changed: bool = 1
 tweet_service.SetRemoteReactionReq: message
 tweet_service.SetRemoteReactionReq.is_undone: bool = 4
 tweet_service.SetRemoteReactionReq.kind: string = 3
@@ -759,8 +817,10 @@ tweet_service.ThreadMuteStruct: message
 tweet_service.ThreadMuteStruct.tweet_id: string = 1
 tweet_service.ThreadMuteStruct.user_id: string = 2
 tweet_service.Tweet: service
+tweet_service.Tweet.AddRemoteVote: tweet_service.AddRemoteVoteReq -> tweet_service.AddRemoteVoteRes
 tweet_service.Tweet.AttachRemoteImage: tweet_service.AttachRemoteImageReq -> tweet_service.AttachRemoteImageRes
 tweet_service.Tweet.DeleteRemoteTweet: tweet_service.DeleteRemoteTweetReq -> tweet_service.DeleteRemoteTweetRes
+tweet_service.Tweet.DetachRemoteQuote: tweet_service.DetachRemoteQuoteReq -> tweet_service.DetachRemoteQuoteRes
 tweet_service.Tweet.FindDraftedMedia: tweet_service.AmongIds -> tweet_service.AmongIds
 tweet_service.Tweet.FindFailedDrafts: tweet_service.AmongIds -> tweet_service.AmongIds
 tweet_service.Tweet.FindImported: tweet_service.FindImportedReq -> tweet_service.FindImportedRes
@@ -776,6 +836,7 @@ tweet_service.Tweet.GetEarlierVersions: tweet_service.GetEarlierVersionsReq -> t
 tweet_service.Tweet.GetInvolvedIds: tweet_service.GetInvolvedIdsReq -> tweet_service.GetInvolvedIdsRes
 tweet_service.Tweet.GetLinks: tweet_service.GetLinksReq -> tweet_service.GetLinksRes
 tweet_service.Tweet.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
+tweet_service.Tweet.GetPublicEntries: tweet_service.GetPublicEntriesReq -> tweet_service.GetPublicEntriesRes
 tweet_service.Tweet.GetReadableTweets: tweet_service.GetTweetsReq -> tweet_service.GetTweetsRes
 tweet_service.Tweet.GetSiteId: tweet_service.GetSiteIdReq -> tweet_service.GetSiteIdRes
 tweet_service.Tweet.GetTweets: tweet_service.GetTweetsReq -> tweet_service.GetTweetsRes
@@ -791,6 +852,7 @@ tweet_service.Tweet.RemovePreviews: tweet_service.RemovePreviewsReq -> tweet_ser
 tweet_service.Tweet.RemoveTweets: tweet_service.RemoveTweetsReq -> tweet_service.RemoveTweetsRes
 tweet_service.Tweet.SaveRemoteTweet: tweet_service.RemotePostStruct -> tweet_service.KnownPostStruct
 tweet_service.Tweet.SaveRemoteTweets: tweet_service.SaveRemoteTweetsReq -> tweet_service.SaveRemoteTweetsRes
+tweet_service.Tweet.SetRemotePins: tweet_service.SetRemotePinsReq -> tweet_service.SetRemotePinsRes
 tweet_service.Tweet.SetRemoteReaction: tweet_service.SetRemoteReactionReq -> tweet_service.SetRemoteReactionRes
 tweet_service.TweetStruct: message
 tweet_service.TweetStruct.addressed_ids: optional string = 80
@@ -854,6 +916,7 @@ tweets.Reads.get_draft: operation
 tweets.Reads.get_history: operation
 tweets.Reads.get_preview_choice: operation
 tweets.Reads.get_thread: operation
+tweets.Reads.list_beyond_feed: operation
 tweets.Reads.list_bookmarks: operation
 tweets.Reads.list_conversations: operation
 tweets.Reads.list_drafts: operation
@@ -869,6 +932,7 @@ tweets.Reads.list_reposts: operation
 tweets.Reads.list_scheduled: operation
 tweets.Reads.list_trending_tweets: operation
 tweets.Reads.list_trends: operation
+tweets.Reads.list_voters: operation
 tweets.Reads.look_up_linked: operation
 tweets.Reads.look_up_tweets: operation
 tweets.Reads.name_tags: operation
@@ -918,6 +982,7 @@ tweets.Writes.unlike: operation
 tweets.Writes.unmute_thread: operation
 tweets.Writes.unpin: operation
 tweets.Writes.vote: operation
+tweets.Writes.withdraw_vote: operation
 user_service.AlertModeratorsReq: message
 user_service.AlertModeratorsReq.user_ids: repeated string = 1
 user_service.AlertModeratorsRes: message
@@ -959,6 +1024,7 @@ user_service.FindFollowedTagsRes: message
 user_service.FindFollowedTagsRes.tags: repeated string = 1
 user_service.FindHiddenReq: message
 user_service.FindHiddenReq.user_ids: repeated string = 1
+user_service.FindHiddenReq.with_expired: bool = 2
 user_service.FindHiddenReq.with_limited: bool = 45
 user_service.FindHiddenRes: message
 user_service.FindHiddenRes.as_of_us: int64 = 2
@@ -1088,9 +1154,11 @@ user_service.ListTweetCountsReq: message
 user_service.ListTweetCountsReq.after_id: string = 1
 user_service.ListTweetCountsReq.limit: int32 = 2
 user_service.LocalProfileStruct: message
+user_service.LocalProfileStruct.alias_uris: repeated string = 5
 user_service.LocalProfileStruct.federates_from: int64 = 2
 user_service.LocalProfileStruct.is_discoverable: bool = 4
 user_service.LocalProfileStruct.is_suspended: bool = 3
+user_service.LocalProfileStruct.moved_to_uri: string = 6
 user_service.LocalProfileStruct.user: user_service.UserStruct = 1
 user_service.MailRes: message
 user_service.MailUnreadReq: message
@@ -1098,6 +1166,10 @@ user_service.MailUnreadReq.has_mentions: bool = 3
 user_service.MailUnreadReq.has_messages: bool = 4
 user_service.MailUnreadReq.notification_id: string = 2
 user_service.MailUnreadReq.user_id: string = 1
+user_service.MoveRemoteUserReq: message
+user_service.MoveRemoteUserReq.is_notice_only: bool = 3
+user_service.MoveRemoteUserReq.target_id: string = 2
+user_service.MoveRemoteUserReq.user_id: string = 1
 user_service.OldPreferenceStruct: message
 user_service.OldPreferenceStruct.action: string = 5
 user_service.OldPreferenceStruct.contexts: repeated string = 4
@@ -1224,6 +1296,7 @@ user_service.User.IncrementTweets: user_service.IncrementTweetsReq -> user_servi
 user_service.User.IncrementTweetsBatch: user_service.IncrementTweetsBatchReq -> user_service.IncrementTweetsBatchRes
 user_service.User.ListTweetCounts: user_service.ListTweetCountsReq -> user_service.TweetCounts
 user_service.User.MailUnread: user_service.MailUnreadReq -> user_service.MailRes
+user_service.User.MoveRemoteUser: user_service.MoveRemoteUserReq -> user_service.RemoteUserRes
 user_service.User.PruneRemoteUser: user_service.DeleteRemoteUserReq -> user_service.PruneRemoteUserRes
 user_service.User.RefreshPictures: user_service.RefreshPicturesReq -> user_service.RefreshPicturesRes
 user_service.User.RemoveFollows: user_service.RemoveFollowsReq -> user_service.RemoveFollowsRes
@@ -1243,9 +1316,11 @@ user_service.UserStruct.header: string = 15
 user_service.UserStruct.hides_follows: bool = 16
 user_service.UserStruct.id: string = 1
 user_service.UserStruct.last_tweeted_on: string = 17
+user_service.UserStruct.left_at_ms: int64 = 22
 user_service.UserStruct.limited: bool = 45
 user_service.UserStruct.location: string = 12
 user_service.UserStruct.locked: bool = 9
+user_service.UserStruct.moved_to_id: string = 23
 user_service.UserStruct.num_followers: int64 = 6
 user_service.UserStruct.num_following: int64 = 7
 user_service.UserStruct.num_tweets: int64 = 5

@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
+# Written by `python -m tests.released.make 25616f37`. Do not edit.
 authentication:
   token: {bearerFormat: JWT, scheme: bearer, type: http}
 operations:
@@ -136,6 +136,17 @@ operations:
     responses:
       '200':
         application/json: {$ref: TakenBackAnswer}
+      errors:
+        application/json: {$ref: Error}
+  DELETE /tweet/{tweet_id}/vote:
+    authentication: [token]
+    id: withdraw_vote
+    parameters:
+      properties:
+        path 1: {type: string}
+    responses:
+      '200':
+        application/json: {$ref: TweetAnswer}
       errors:
         application/json: {$ref: Error}
   DELETE /users/me:
@@ -314,6 +325,21 @@ operations:
     responses:
       '200':
         application/json: {$ref: UserAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /directory:
+    authentication: [token]
+    id: list_directory
+    parameters:
+      properties:
+        query cursor:
+          oneOf:
+          - {pattern: '^([A-Za-z0-9_.-]{1,30})?$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: UsersAnswer}
       errors:
         application/json: {$ref: Error}
   GET /feed:
@@ -751,6 +777,22 @@ operations:
     responses:
       '200':
         application/json: {$ref: PeopleAnswer}
+      errors:
+        application/json: {$ref: Error}
+  GET /tweet/{tweet_id}/voters:
+    authentication: [token]
+    id: list_voters
+    parameters:
+      properties:
+        path 1: {type: string}
+        query cursor:
+          oneOf:
+          - {pattern: '^[1-9][0-9]{0,18}$', type: string}
+          - {maxLength: 0, type: string}
+        query limit: {default: 20, maximum: 100, minimum: 1, type: integer}
+    responses:
+      '200':
+        application/json: {$ref: VotersAnswer}
       errors:
         application/json: {$ref: Error}
   GET /tweets:
@@ -2269,6 +2311,7 @@ schemas:
         format: date-time
         type: [string, 'null']
       explanation: {type: string}
+      has_reason: {type: boolean}
       id: {minLength: 1, type: string}
       kind: {minLength: 1, type: string}
       reason: {minLength: 1, type: string}
@@ -2285,7 +2328,7 @@ schemas:
       upheld_at:
         format: date-time
         type: [string, 'null']
-    required: [answer, created_at, ends_at, explanation, id, kind, reason, removed_tweets, response, tweet_ids, undone_at, upheld_at]
+    required: [answer, created_at, ends_at, explanation, has_reason, id, kind, reason, removed_tweets, response, tweet_ids, undone_at, upheld_at]
     type: object
   ActionAnswer:
     properties:
@@ -2621,6 +2664,9 @@ schemas:
       new_email:
         minLength: 1
         type: [string, 'null']
+      notice:
+        allOf:
+        - {$ref: NoticeEnum}
     required: [email, email_state, new_email]
     type: object
   EmailBody:
@@ -3069,6 +3115,9 @@ schemas:
       note: {maxLength: 2000, type: string}
     required: [note]
     type: object
+  NoticeEnum:
+    enum: [unsent, corrected]
+    type: string
   Notification:
     properties:
       about: {minLength: 1, type: string}
@@ -3200,7 +3249,7 @@ schemas:
       language: {type: string}
       media_ids:
         items: {minLength: 1, type: string}
-        maxItems: 4
+        maxItems: 10
         type: array
       poll: {$ref: PollBody}
       quote_of: {minLength: 1, type: string}
@@ -3230,6 +3279,12 @@ schemas:
       new_password: {maxLength: 128, minLength: 7, type: string, writeOnly: true}
       password: {maxLength: 512, minLength: 1, type: string, writeOnly: true}
     required: [new_password, password]
+    type: object
+  PasswordLink:
+    properties:
+      made_at: {format: date-time, type: string}
+      maker: {minLength: 1, type: string}
+    required: [made_at, maker]
     type: object
   PatchedChatChangesBody:
     additionalProperties: false
@@ -3267,7 +3322,7 @@ schemas:
       language: {type: string}
       media_ids:
         items: {minLength: 1, type: string}
-        maxItems: 4
+        maxItems: 10
         type: array
       poll: {$ref: PollBody}
       reset_votes: {type: boolean}
@@ -3401,7 +3456,8 @@ schemas:
         items: {$ref: PollOption}
         type: array
       round: {type: integer}
-    required: [choices, ended, expires_at, hide_totals, multiple, num_voters, options, round]
+      shows_voters: {type: boolean}
+    required: [choices, ended, expires_at, hide_totals, multiple, num_voters, options, round, shows_voters]
     type: object
   PollBody:
     additionalProperties: false
@@ -3411,9 +3467,10 @@ schemas:
       multiple: {type: boolean}
       options:
         items: {maxLength: 50, minLength: 1, type: string}
-        maxItems: 4
+        maxItems: 10
         minItems: 2
         type: array
+      shows_voters: {type: boolean}
     required: [options]
     type: object
   PollOption:
@@ -3435,7 +3492,7 @@ schemas:
       language: {type: string}
       media_ids:
         items: {minLength: 1, type: string}
-        maxItems: 4
+        maxItems: 10
         type: array
       poll: {$ref: PollBody}
       quote_of: {minLength: 1, type: string}
@@ -3595,6 +3652,7 @@ schemas:
   ReadBody:
     additionalProperties: false
     properties:
+      messages: {type: boolean}
       up_to: {minLength: 1, type: string}
     required: [up_to]
     type: object
@@ -3988,6 +4046,9 @@ schemas:
     type: object
   SessionAnswer:
     properties:
+      password_links:
+        items: {$ref: PasswordLink}
+        type: array
       refresh: {minLength: 1, type: string}
       token: {minLength: 1, type: string}
       user: {$ref: User}
@@ -4354,10 +4415,12 @@ schemas:
       last_tweeted_on:
         format: date
         type: [string, 'null']
+      left: {type: boolean}
       location: {type: string}
       locked: {type: boolean}
       messages_from: {minLength: 1, type: string}
       moderator: {type: boolean}
+      moved_to_id: {minLength: 1, type: string}
       num_followers: {type: integer}
       num_following: {type: integer}
       num_tweets: {type: integer}
@@ -4444,12 +4507,73 @@ schemas:
     additionalProperties: false
     properties:
       choices:
-        items: {maximum: 3, minimum: 0, type: integer}
-        maxItems: 4
+        items: {maximum: 9, minimum: 0, type: integer}
+        maxItems: 10
         minItems: 1
         type: array
       round: {minimum: 0, type: integer}
+      shows_voters: {type: boolean}
     required: [choices]
+    type: object
+  Voter:
+    properties:
+      administrator: {type: boolean}
+      avatar_url:
+        minLength: 1
+        type: [string, 'null']
+      bio: {type: string}
+      bot: {type: boolean}
+      choices:
+        items: {type: integer}
+        type: array
+      created_at: {format: date-time, type: string}
+      display_name: {minLength: 1, type: string}
+      email: {format: email, minLength: 1, type: string}
+      federates:
+        type: [boolean, 'null']
+      fields:
+        items: {$ref: ProfileField}
+        type: array
+      followed_by: {type: boolean}
+      following: {type: boolean}
+      header_url:
+        minLength: 1
+        type: [string, 'null']
+      hides_follows: {type: boolean}
+      id: {minLength: 1, type: string}
+      last_tweeted_on:
+        format: date
+        type: [string, 'null']
+      left: {type: boolean}
+      location: {type: string}
+      locked: {type: boolean}
+      messages_from: {minLength: 1, type: string}
+      moderator: {type: boolean}
+      moved_to_id: {minLength: 1, type: string}
+      num_followers: {type: integer}
+      num_following: {type: integer}
+      num_tweets: {type: integer}
+      quote_policy: {minLength: 1, type: string}
+      relation:
+        allOf:
+        - {$ref: Relation}
+      renamed_at: {format: date-time, type: string}
+      reply_policy: {minLength: 1, type: string}
+      suspended: {type: boolean}
+      url: {minLength: 1, type: string}
+      username: {minLength: 1, type: string}
+      website: {type: string}
+    required: [avatar_url, bio, bot, choices, created_at, display_name, fields, header_url, hides_follows, id, last_tweeted_on, location, locked, num_followers, num_following, num_tweets, username, website]
+    type: object
+  VotersAnswer:
+    properties:
+      next:
+        minLength: 1
+        type: [string, 'null']
+      users:
+        items: {$ref: Voter}
+        type: array
+    required: [next, users]
     type: object
   WaitingAnswer:
     properties:

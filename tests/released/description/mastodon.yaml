@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
+# Written by `python -m tests.released.make 25616f37`. Do not edit.
 operations:
   DELETE /api/v1/announcements/{id}/reactions/{name}:
     authentication: ['write:favourites']
@@ -338,10 +338,16 @@ operations:
           type: array
   GET /api/v1/directory:
     authentication: [none]
+    parameters:
+      properties:
+        access_token: {}
+        limit: {type: integer}
+        offset: {type: integer}
+        order: {}
     responses:
       '200':
         form 1:
-          items: {type: 'null'}
+          items: {$ref: Account}
           type: array
   GET /api/v1/domain_blocks:
     authentication: ['read:blocks']
@@ -1875,6 +1881,7 @@ schemas:
         - {type: string}
         - {type: 'null'}
       locked: {type: boolean}
+      moved: {$ref: BareAccount}
       noindex: {type: boolean}
       note: {type: string}
       roles:
@@ -1934,6 +1941,49 @@ schemas:
         - {type: string}
         - {type: 'null'}
     required: [id, name, redirect_uri, redirect_uris, scopes, vapid_key, website]
+    type: object
+  BareAccount:
+    properties:
+      acct: {type: string}
+      avatar: {type: string}
+      avatar_static: {type: string}
+      bot: {type: boolean}
+      created_at: {type: string}
+      discoverable:
+        anyOf:
+        - {type: boolean}
+        - {type: 'null'}
+      display_name: {type: string}
+      emojis:
+        items: {type: 'null'}
+        type: array
+      fields:
+        items: {$ref: Field}
+        type: array
+      followers_count: {type: integer}
+      following_count: {type: integer}
+      group: {type: boolean}
+      header: {type: string}
+      header_static: {type: string}
+      hide_collections: {type: boolean}
+      id: {type: string}
+      indexable: {type: boolean}
+      last_status_at:
+        anyOf:
+        - {type: string}
+        - {type: 'null'}
+      locked: {type: boolean}
+      noindex: {type: boolean}
+      note: {type: string}
+      roles:
+        items: {type: 'null'}
+        type: array
+      statuses_count: {type: integer}
+      uri: {type: string}
+      url: {type: string}
+      username: {type: string}
+    required: [acct, avatar, avatar_static, bot, created_at, discoverable, display_name, emojis, fields, followers_count, following_count, group, header, header_static, hide_collections, id, indexable,
+      last_status_at, locked, noindex, note, roles, statuses_count, uri, url, username]
     type: object
   Configuration:
     properties:
@@ -2039,6 +2089,7 @@ schemas:
         - {type: string}
         - {type: 'null'}
       locked: {type: boolean}
+      moved: {$ref: BareAccount}
       noindex: {type: boolean}
       note: {type: string}
       role: {$ref: Role}
@@ -2353,6 +2404,7 @@ schemas:
         - {type: string}
         - {type: 'null'}
       locked: {type: boolean}
+      moved: {$ref: BareAccount}
       mute_expires_at:
         anyOf:
         - {type: string}

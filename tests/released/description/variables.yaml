@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make e3b9fbb3`. Do not edit.
+# Written by `python -m tests.released.make 25616f37`. Do not edit.
 compose:
   ALLOWED_HOSTS: {}
   ELASTIC_PASSWORD: {required: true}
@@ -69,6 +69,7 @@ settings:
   FEED_GRPC_LISTEN: {}
   FEED_PULL_FOLLOWERS: {}
   FEED_REDIS_URLS: {}
+  FILL_RATE: {}
   FORGOT_ACCOUNT_RATE: {}
   FORGOT_RATE: {}
   GRPC_DEADLINE_SECONDS:
@@ -180,6 +181,8 @@ settings:
     accepts: ['0', '1', 'true', 'false', 'on', 'off']
   SERVICES:
     accepts: ['accounts,tweets,feed,search,notifications,media,live,web,moderation,archives']
+  SESSION_DAYS:
+    accepts: []
   SINGLE_PROCESS:
     accepts: ['0', '1', 'true', 'false', 'on', 'off']
   SITE_NAME: {}
