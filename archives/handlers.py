@@ -18,12 +18,4 @@ def delete_jobs_of_users(batch: Sequence[events.UserDeleted]) -> None:
 
 HANDLERS: dict[str, Handler] = {events.UserDeleted.routing_key: delete_jobs_of_users}
 
-WORKER = Worker(
-    queue="archives",
-    handlers=HANDLERS,
-    periodic=(
-        "archives.services.running.run_jobs",
-        "archives.services.running.watch_jobs",
-        "archives.services.pruning.prune_jobs",
-    ),
-)
+WORKER = Worker(queue="archives", handlers=HANDLERS)

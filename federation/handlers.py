@@ -205,17 +205,4 @@ WORKER = Worker(
     queue="federation",
     handlers=HANDLERS,
     sorts_by_type=True,
-    periodic=(
-        "federation.services.jobs.send_activities",
-        "federation.services.jobs.verify_activities",
-        "federation.services.jobs.receive_activities",
-        "federation.services.jobs.look_up_people",
-        "federation.services.jobs.look_up_for_imports",
-        "federation.services.jobs.refresh_people",
-        "federation.services.jobs.fetch_images",
-        "federation.services.jobs.fill_profiles_and_threads",
-        "federation.services.jobs.measure_federation",
-        "federation.services.delivery.poll_updates.send_poll_updates",
-        "federation.services.remote.unused_people.prune_people",
-    ),
 )

@@ -148,14 +148,6 @@ WORKER = Worker(
     queue="media",
     handlers=HANDLERS,
     sorts_by_type=True,
-    periodic=(
-        "media.services.claims.confirm_claims",
-        "media.services.encoding.encode_videos",
-        "media.services.link_images.complete_uses",
-        "media.services.links.prune_previews",
-        "media.services.previewing.fetch_previews",
-        "media.services.pruning.prune_media",
-    ),
 )
 SLICES = Worker(
     queue="media_slices", handlers={events.RenamingSliced.routing_key: rename_next_slices}, batch=20

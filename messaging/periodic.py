@@ -1,8 +1,8 @@
-"""Periodically calls the functions that services list in `settings.PERIODIC`.
+"""Periodically calls the functions that each service lists in its `jobs.py`.
 
-The relay runs each in a thread of its own, so that none waits for the broker or for another
-function. Each is called at the start, and then as its decorators say. A function that raises an
-error or returns a true value is unfinished, and is called again after a tick.
+The relay or a worker runs each in a thread of its own, so that none waits for the broker or for
+another function. Each is called at the start, and then as its decorators say. A function that
+raises an error or returns a true value is unfinished, and is called again after a tick.
 """
 
 import logging
@@ -64,11 +64,6 @@ def every(seconds: float) -> Callable[[F], F]:
         return function
 
     return mark
-
-
-def paths() -> list[str]:
-    """Returns the periodic functions' paths for the services that this process serves."""
-    return [path for service in settings.SERVICES for path in settings.PERIODIC.get(service, [])]
 
 
 def preload(*function_paths: str) -> None:

@@ -1,4 +1,4 @@
-"""Deletes old rows: published events, and the rows that services list in `settings.PRUNES`."""
+"""Deletes old rows: published events, and the rows of the prunes in each `jobs.py`."""
 
 import logging
 
@@ -7,6 +7,7 @@ from django.utils.module_loading import import_string
 
 from common.database.transactions import alias
 from common.errors import OUTAGES
+from common.jobs import collect_jobs
 from common.observability.metrics import ROWS_PRUNED
 from messaging import outbox
 
@@ -22,7 +23,7 @@ def prune_batch(using: str) -> int:
     for service in settings.SERVICES:
         if alias(service) != using:
             continue
-        for path in settings.PRUNES.get(service, []):
+        for path in collect_jobs(service).prunes:
             try:
                 count = import_string(path)()
             except OUTAGES:

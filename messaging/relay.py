@@ -16,11 +16,13 @@ from functools import partial
 from queue import SimpleQueue
 from threading import Thread
 
+from django.conf import settings
 from django.db import close_old_connections, connections, transaction
 from django.utils import timezone
 
 from common.database.transactions import aliases
 from common.errors import OUTAGES, Unavailable
+from common.jobs import collect_jobs
 from common.observability import tracing
 from common.observability.metrics import OUTBOX_PUBLISHED
 from common.resilience.backoff import waits
@@ -153,13 +155,14 @@ def run(stop: threading.Event) -> None:
 
     With separate threads, an outage of one database does not delay the other databases.
     """
-    periodic.preload(*periodic.paths())
+    paths = collect_jobs(*settings.SERVICES).relay
+    periodic.preload(*paths)
     down_databases = set(aliases())
     loops = {
         f"relay-{using}": partial(_relay_database, using, stop, down_databases)
         for using in aliases()
     }
-    loops |= {path: partial(periodic.run, path, stop) for path in periodic.paths()}
+    loops |= {path: partial(periodic.run, path, stop) for path in paths}
     exit_errors = SimpleQueue[BaseException | None]()
     for name, loop in loops.items():
         Thread(target=_run_thread, args=(loop, exit_errors), name=name, daemon=True).start()

@@ -89,8 +89,6 @@ class Worker:
     batch: int = BATCH_SIZE
     # Whether a batch is handled type by type, in the order of `handlers` and not of the events.
     sorts_by_type: bool = False
-    # Paths of functions that are called periodically beside the worker (`messaging.periodic`).
-    periodic: Sequence[str] = ()
 
     @property
     def bindings(self) -> list[str]:

@@ -10,6 +10,7 @@ from django.db import connections
 from django.utils.module_loading import import_string
 
 from common.database.newer_databases import check_databases
+from common.jobs import collect_jobs
 from common.observability import monitor
 from common.postgresql import deadlines
 from common.stop_signals import call_on_stop_signal
@@ -43,14 +44,17 @@ def list_hosted_workers(service: str) -> list[Worker]:
 
 
 class WorkerCommand(BaseCommand):
-    """Runs `workers`, and the workers of the services that its app hosts, in one thread each."""
+    """Runs `workers` and its app's jobs, and those of the hosted services, in one thread each."""
 
     workers: tuple[Worker, ...]
     requires_system_checks = ()  # skipped, because they import all of the web modules
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        hosted_workers = list_hosted_workers(type(self).__module__.partition(".")[0])
+        service = type(self).__module__.partition(".")[0]
+        hosted_services = [name for name, host in settings.SERVICE_HOSTS.items() if host == service]
+        self.job_paths = collect_jobs(service, *hosted_services).worker
+        hosted_workers = list_hosted_workers(service)
         self.workers = (
             *self.workers,
             *(worker for worker in hosted_workers if worker not in self.workers),
@@ -66,11 +70,10 @@ class WorkerCommand(BaseCommand):
         connections.close_all()
         stop = stop_on_signals()
         monitor.start(lambda: self._ready(stop))
-        paths = [path for worker in self.workers for path in worker.periodic]
-        periodic.preload(*paths)
-        with ThreadPoolExecutor(len(self.workers) + len(paths)) as pool:
+        periodic.preload(*self.job_paths)
+        with ThreadPoolExecutor(len(self.workers) + len(self.job_paths)) as pool:
             futures = [pool.submit(broker().consume, worker, stop) for worker in self.workers]
-            futures += [pool.submit(periodic.run, path, stop) for path in paths]
+            futures += [pool.submit(periodic.run, path, stop) for path in self.job_paths]
             wait(futures, return_when=FIRST_EXCEPTION)
             stop.set()
         for future in futures:

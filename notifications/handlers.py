@@ -344,7 +344,6 @@ WORKER = Worker(
     handlers=HANDLERS,
     batch=BATCH_SIZE,
     sorts_by_type=True,
-    periodic=("notifications.services.pushing.send_pushes",),
 )
 # This queue is separate, because a worker of 0.5.0 would turn its events into dead letters.
 BROADCASTS = Worker(

@@ -200,7 +200,6 @@ WORKER = Worker(
     queue="search_tweets",
     handlers=HANDLERS,
     batch=BATCH_SIZE,
-    periodic=("search.indexing.outdated.rewrite_outdated",),
 )
 # Previews have their own queue, because their handler waits for the tweets and accounts services,
 # which must not delay the indexing of new tweets.

@@ -10,7 +10,6 @@ from accounts.services.announcements import (
 from accounts.services.auth.apps import (
     create_grant,
     open_app_session,
-    prune_app_codes,
     prune_apps,
     register_app,
     remove_app,

@@ -52,14 +52,12 @@ class _Provider(BaseHTTPRequestHandler):
 
 @contextmanager
 def serve_provider() -> Iterator[None]:
-    jobs = [*settings.PERIODIC["accounts"], "accounts.services.expire_identities"]
     with (
         HTTPServer(("127.0.0.1", 0), _Provider) as server,
         override_settings(
             OIDC_ISSUER=f"http://127.0.0.1:{server.server_port}",
             OIDC_CLIENT_ID="bench",
             OIDC_MODERATORS=["sub=teacher"],
-            PERIODIC=settings.PERIODIC | {"accounts": jobs},
         ),
     ):
         threading.Thread(target=server.serve_forever, daemon=True).start()

@@ -31,6 +31,7 @@ from archives.services.running import run_jobs
 from benchmarks.growth import cases, factors, remote, seeding, single_sign_on
 from benchmarks.growth.cases import Case
 from common.database.transactions import execute
+from common.jobs import collect_jobs
 from deploy.local import claims
 from federation.models import Lane
 from media.models import LinkPreview
@@ -169,10 +170,8 @@ def _measure_all(names: _Placeholders) -> Iterator[Cost]:
     yield from _measure_writes(writes[:first], names)
     for case in cases.list_reads():
         yield from _measure_read(case, names)
-    for path in [
-        *_list_periodic(),
-        *(path for paths in settings.PRUNES.values() for path in paths),
-    ]:
+    jobs = collect_jobs(*settings.SERVICES)
+    for path in [*jobs.relay, *jobs.worker, *jobs.prunes]:
         _check_that_no_request_is_due()
         # This first run is not measured, because the backlog that it clears grows with the site.
         import_string(path)()
@@ -310,10 +309,6 @@ def _browser_client(person: str) -> Client:
 @cache
 def _redis() -> redis.Redis:
     return redis.Redis.from_url(str(settings.REDIS_URL))
-
-
-def _list_periodic() -> list[str]:
-    return [*periodic.paths(), *(path for worker in workers().values() for path in worker.periodic)]
 
 
 def _run_idle(path: str) -> None:

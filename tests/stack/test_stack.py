@@ -12,6 +12,7 @@ import psycopg2
 import pytest
 from django.conf import settings
 
+from common.jobs import collect_jobs
 from deploy.stack import lifecycle
 from tests.stack.conftest import NAME, PORT, REDIS_DB, Stack, command
 from tests.support.commands import ROOT, run
@@ -104,7 +105,7 @@ def test_all_processes_but_the_relay_share_pgbouncers_connections(stack: Stack) 
     # The relay's: one for each periodic function, and for each database its own and a watcher's.
     direct = Counter(database for database, _ in unpooled - waking)
     assert direct.keys() == databases
-    assert direct.total() == 2 * len(databases) + sum(map(len, settings.PERIODIC.values()))
+    assert direct.total() == 2 * len(databases) + len(collect_jobs(*settings.ALL_SERVICES).relay)
     assert databases == {database for database, _ in pooled}
     assert all(modes[database] == "transaction" for database in databases)
     assert max(Counter(database for database, _ in pooled).values()) <= POOL_SIZE

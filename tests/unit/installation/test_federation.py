@@ -40,7 +40,7 @@ def test_a_site_without_federation_stores_nothing():
 def test_only_federation_adds_a_queue_and_its_threads(mode, has_worker):
     values = read_settings({"FEDERATION": mode})
 
-    work = [values[name] for name in ("WORKERS", "PRUNES", "PERIODIC", "BACKGROUND_THREADS")]
+    work = [values[name] for name in ("WORKERS", "BACKGROUND_THREADS")]
     assert ("federation" in str(work)) == has_worker
 
 

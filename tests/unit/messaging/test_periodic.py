@@ -1,4 +1,4 @@
-"""The relay calls the functions of `settings.PERIODIC` again and again."""
+"""The relay calls the periodic jobs again and again."""
 
 import sys
 from collections.abc import Iterator
@@ -11,6 +11,7 @@ from pytest_django import Settings
 from deploy.local.conditions import wait_until
 from messaging import loop_health, periodic
 from messaging.models import OutboxEvent
+from tests.support.features.periodic_jobs import run_only
 from tests.support.publishing import publish_all
 from tests.support.servers.relays import relay_running
 
@@ -33,10 +34,10 @@ def never_finish() -> bool:
 
 @pytest.fixture
 def listed(
-    transactional_db: None, empty_queues: None, settings: Settings, monkeypatch: pytest.MonkeyPatch
+    transactional_db: None, empty_queues: None, monkeypatch: pytest.MonkeyPatch
 ) -> Iterator[None]:
     """`call` is the only periodic function."""
-    settings.PERIODIC = {"accounts": [f"{__name__}.call"]}
+    run_only(monkeypatch, f"{__name__}.call")
     monkeypatch.setattr(periodic, "TICK_SECONDS", 0.01)
     yield
     failures.clear()
@@ -53,10 +54,8 @@ def test_a_function_is_called_again_and_again() -> None:
 
 
 @pytest.mark.usefixtures("listed")
-def test_an_unfinished_function_is_called_after_its_tick(
-    settings: Settings, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    settings.PERIODIC = {"accounts": [f"{__name__}.never_finish"]}
+def test_an_unfinished_function_is_called_after_its_tick(monkeypatch: pytest.MonkeyPatch) -> None:
+    run_only(monkeypatch, f"{__name__}.never_finish")
     monkeypatch.setattr(periodic, "TICK_SECONDS", 3600)
     monkeypatch.setattr(periodic, "FAST_TICK_SECONDS", 0.01)
     with relay_running():
@@ -84,18 +83,23 @@ def test_a_failing_function_is_called_again_and_does_not_stop_the_relay(
 @pytest.mark.usefixtures("listed")
 def test_a_process_calls_only_the_functions_of_its_services(settings: Settings) -> None:
     settings.SERVICES = ["tweets"]
-    assert periodic.paths() == []
+    publish_all(1)
+
+    with relay_running():
+        wait_until(lambda: not OutboxEvent.objects.pending().exists())
+
+    assert calls == []
 
 
 @pytest.mark.usefixtures("listed")
-def test_one_thread_imports_all_functions(settings, monkeypatch, tmp_path) -> None:
+def test_one_thread_imports_all_functions(monkeypatch, tmp_path) -> None:
     """Threads that import one package at once can get a half-loaded module."""
     names = ("first_job", "second_job")
     source = f"import threading\nfrom {__name__} import call\nthread = threading.current_thread()"
     for name in names:
         (tmp_path / f"{name}.py").write_text(source)
     monkeypatch.syspath_prepend(tmp_path)
-    settings.PERIODIC = {"accounts": [f"{name}.call" for name in names]}
+    run_only(monkeypatch, *(f"{name}.call" for name in names))
 
     with relay_running():
         wait_until(lambda: calls)

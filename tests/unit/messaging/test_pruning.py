@@ -1,15 +1,13 @@
 """The relay deletes old rows."""
 
 from datetime import timedelta
-from importlib import import_module
 
 import pytest
-from django.conf import settings as configured
 from django.contrib.sessions.models import Session
 from django.utils import timezone
-from pytest_django import Settings
 
 from accounts.models import Mute, Revocation, SpentRefresh, TweetCount
+from common.jobs import collect_jobs
 from deploy.local.conditions import wait_until
 from tests.support.servers.relays import relay_running
 from tweets.models import IdempotencyKey
@@ -47,18 +45,10 @@ def test_the_relay_deletes_the_old_rows_of_every_service(
 
 
 def test_a_failing_prune_function_stops_neither_the_relay_nor_the_others(
-    old_rows: list[type], empty_queues: None, settings: Settings
+    old_rows: list[type], empty_queues: None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    failing = {service: [f"{__name__}.fail", *paths] for service, paths in settings.PRUNES.items()}
-    settings.PRUNES = failing
+    jobs = collect_jobs("accounts")
+    jobs.prunes.insert(0, f"{__name__}.fail")
+    monkeypatch.setattr("accounts.jobs.list_jobs", lambda: jobs)
 
     run_relay_until_pruned(old_rows)
-
-
-def test_prunes_lists_every_prune_function_of_a_service() -> None:
-    listed = {path for paths in configured.PRUNES.values() for path in paths}
-
-    for service in ("accounts", "tweets"):
-        services = import_module(f"{service}.services")
-        defined = {f"{service}.services.{n}" for n in dir(services) if n.startswith("prune_")}
-        assert defined == {path for path in listed if path.startswith(f"{service}.")}

@@ -9,9 +9,9 @@ from django.apps import apps
 from django.conf import settings
 from django.utils import timezone
 
+from common.jobs import collect_jobs
 from messaging import periodic
 from messaging.watches import Now, State, Watch, check
-from messaging.worker import workers
 from tests.support.commands import run
 from tweets.models import OpenPoll
 
@@ -19,8 +19,11 @@ pytestmark = pytest.mark.embedded
 
 DUE_POLLS = OpenPoll.objects.filter(expires_at__lte=Now()).order_by("expires_at")
 _LIST_WATCHED_TABLES = """
-from messaging import periodic, worker
-paths = periodic.paths() + [path for one in worker.workers().values() for path in one.periodic]
+from django.conf import settings
+from common.jobs import collect_jobs
+from messaging import periodic
+jobs = collect_jobs(*settings.SERVICES)
+paths = jobs.relay + jobs.worker
 print(*{rows.model._meta.db_table for path in paths for rows in periodic.list_work(path)})
 """
 _EVERY_JOB = {"FEDERATION": "open", "SITE_URL": "https://club.example"}
@@ -70,9 +73,9 @@ def test_a_row_that_must_age_first_is_not_due_at_its_own_time(db: None) -> None:
 
 
 def test_no_job_has_work_on_an_empty_site(db: None) -> None:
-    paths = [*periodic.paths(), *(path for one in workers().values() for path in one.periodic)]
+    jobs = collect_jobs(*settings.SERVICES)
     unwatched = []
-    for path in paths:
+    for path in jobs.relay + jobs.worker:
         if work := periodic.list_work(path):
             assert not Watch(*work).has_work(), path
         else:

@@ -35,7 +35,7 @@ from tests.unit.accounts.auth.single_sign_on.steps import (
 
 pytestmark = pytest.mark.embedded
 
-JOB = "accounts.services.expire_identities"
+JOB = "accounts.services.auth.identities.expire_identities"
 CALLER = {"ip_address": "127.0.0.1", "device": ""}
 
 provider = conftest.provider
@@ -134,8 +134,7 @@ def test_the_watch_has_work_only_while_an_identity_is_due(provider: SmallProvide
 
 
 @pytest.mark.usefixtures("transactional_db", "empty_queues")
-def test_the_relay_ends_the_sessions(provider: SmallProvider, settings: Settings) -> None:
-    settings.PERIODIC = {"accounts": [JOB]}
+def test_the_relay_ends_the_sessions(provider: SmallProvider) -> None:
     browser = join(provider)
     assert is_signed_in(browser)
     stay_away(days=31)

@@ -50,7 +50,6 @@ def test_the_values_are_normalized() -> None:
     assert settings["OIDC_MEMBERS"] == ["groups=Year 9", "roles=a=b"]
     assert settings["OIDC_ISSUER"] == "https://id.example/school"
     assert settings["OIDC_NAME"] == "id.example"
-    assert "accounts.services.expire_identities" in settings["PERIODIC"]["accounts"]
 
 
 def test_a_private_authority_must_be_named(settings: Settings, tmp_path: Path) -> None:
