@@ -1,7 +1,6 @@
 """The syntax of usernames, and the reserved ones."""
 
 import re
-from datetime import timedelta
 
 from common.ids import MAX_USERNAME_DIGITS
 from common.text.mentions import USERNAME
@@ -9,8 +8,6 @@ from common.text.mentions import USERNAME
 _USERNAME_REGEX = re.compile(USERNAME, re.IGNORECASE | re.ASCII)
 
 MAX_LENGTH = 30
-# The time between two changes of a username. The profile shows a change for as long.
-RENAMING_PAUSE = timedelta(days=30)
 MAX_FORMER_NAMES = 5
 # This domain cannot receive mail (RFC 2606), and nobody can register with it.
 PLACEHOLDER_DOMAIN = "@released.invalid"

@@ -1,13 +1,8 @@
 """Each export and import is a `Job`. Its files are in the storage: see `archives.files`."""
 
-from datetime import timedelta
-
 from django.db import models
 from django.db.models import Q
 from django.utils import timezone
-
-# A job that has ended, or has made no progress, is deleted after this time.
-JOB_RETENTION = timedelta(days=7)
 
 
 class Kind(models.TextChoices):

@@ -3,12 +3,13 @@
 from django.http import HttpRequest, HttpResponseBase
 
 from archives import reading, selectors, serializers, views
-from archives.models import JOB_RETENTION, UNFINISHED_STATES, Job, Kind, State
+from archives.models import UNFINISHED_STATES, Job, Kind, State
 from archives.serializers import serialize_job
 from archives.services import starting
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
 from common.idempotency import key_header
 from common.ids import created_at, require_id
+from common.limits.periods import JOB_RETENTION
 from grpc_services.domain.confirmed_email import check_may_post
 from operations.declaring import Json, SignedIn, operation
 

@@ -25,11 +25,11 @@ from rest_framework_simplejwt.exceptions import InvalidToken
 from accounts import permissions, selectors, services
 from accounts.auth import attempts
 from accounts.models import FACTOR_METHODS, Login, Method, User
-from accounts.selectors.auth.sessions import CONFIRMATION_LIFETIME
 from accounts.serializers.sessions import MAX_CODE_LENGTH
 from common.errors import OUTAGES, ServiceError, TooMany, Unauthenticated
 from common.http.authentication import read_token
 from common.http.throttling import client_address
+from common.limits.periods import CONFIRMATION_LIFETIME
 from grpc_services.people import acting
 from web.pages.redirects import redirect_within_site
 from web.visitors import find_token, sign_out

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from common.limits import media, passwords
+from common.limits import counts, media, passwords, periods
 from common.text import length
 from grpc_services.domain.constants import (
     MAX_LISTS,
@@ -11,39 +11,35 @@ from grpc_services.domain.constants import (
     MAX_RECIPIENTS,
 )
 
-# A gateway may not import a service, so these values repeat the services' constants.
-# `tests/unit/web/site/test_help.py` compares each with its original.
-SERVICE_LIMITS: dict[str, int | timedelta] = {
-    "archive_retention": timedelta(days=7),
-    "blocked_servers": 20_000,
-    "confirmation_lifetime": timedelta(minutes=10),
-    "deletion_delay": timedelta(hours=24),
-    "deletion_retries": timedelta(days=90),
-    "link_length": 23,
-    "moving_pause": timedelta(days=30),
-    "notification_retention": timedelta(days=180),
-    "old_accounts": 5,
-    "passkeys": 10,
-    "password_link_lifetime": timedelta(hours=24),
-    "pinned_posts": 5,
-    "push_devices": 20,
-    "push_length": 140,
-    "recovery_codes": 10,
-    "remote_post_retention": timedelta(days=30),
-    "renaming_pause": timedelta(days=30),
-    "report_retention": timedelta(days=30),
-    "reset_link_lifetime": timedelta(hours=1),
-    "unread_delay": timedelta(minutes=15),
-}
-LIMITS = SERVICE_LIMITS | {
+LIMITS: dict[str, int | timedelta] = {
+    "archive_retention": periods.JOB_RETENTION,
+    "blocked_servers": counts.MAX_DOMAIN_BLOCKS,
+    "confirmation_lifetime": periods.CONFIRMATION_LIFETIME,
+    "deletion_delay": periods.AUTO_DELETION_DELAY,
+    "deletion_retries": periods.DURABLE_DELIVERY_LIFETIME,
+    "link_length": length.LINK_WEIGHT,
     "lists": MAX_LISTS,
     "message_length": MAX_MESSAGE_LENGTH,
+    "moving_pause": periods.LOCAL_MOVE_PAUSE,
+    "notification_retention": periods.NOTIFICATION_RETENTION,
+    "old_accounts": counts.MAX_ALIASES,
+    "passkeys": counts.MAX_PASSKEYS,
     "password_length": passwords.MIN_LENGTH,
+    "password_link_lifetime": periods.PASSWORD_LINK_LIFETIME,
     "picture_megabytes": media.MAX_IMAGE_BYTES // media.MEGABYTE,
     "pictures": media.MAX_PER_TWEET,
+    "pinned_posts": counts.MAX_PINNED,
     "poll_options": MAX_POLL_OPTIONS,
+    "push_devices": counts.MAX_SUBSCRIPTIONS,
+    "push_length": counts.MAX_PUSH_BODY_LENGTH,
     "recipients": MAX_RECIPIENTS,
+    "recovery_codes": counts.NUM_RECOVERY_CODES,
+    "remote_post_retention": periods.REMOTE_POST_RETENTION,
+    "renaming_pause": periods.RENAMING_PAUSE,
+    "report_retention": periods.REPORT_RETENTION,
+    "reset_link_lifetime": periods.RESET_LINK_LIFETIME,
     "thread_posts": length.MAX_THREAD_POSTS,
+    "unread_delay": periods.UNREAD_DELAY,
     "video_megabytes": media.MAX_VIDEO_BYTES // media.MEGABYTE,
     "video_seconds": media.MAX_VIDEO_SECONDS,
 }

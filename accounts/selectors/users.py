@@ -10,13 +10,14 @@ from django.utils import timezone
 from accounts import models, permissions
 from accounts.models import FormerUsername
 from accounts.profiles import load_fields
-from accounts.usernames import RENAMING_PAUSE, is_username
+from accounts.usernames import is_username
 from common.database.queries import fetch, find_row
 from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values, now_us
 from common.errors import no_such
 from common.fediverse.handles import is_handle
 from common.ids import parse_id_unless_username
+from common.limits.periods import RENAMING_PAUSE
 from grpc_services.clients import media
 from grpc_services.clients.accounts import HiddenUsers, User
 

@@ -14,6 +14,8 @@ from common.database.transactions import atomic
 from common.errors import Invalid, no_such
 from common.fediverse.ids import user_uri
 from common.ids import new_id
+from common.limits.counts import MAX_ALIASES
+from common.limits.periods import LOCAL_MOVE_PAUSE
 from grpc_services.clients import federation
 from grpc_services.clients.federation import RemoteActor
 from grpc_services.permissions import act_for_remote
@@ -21,8 +23,7 @@ from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox
 from messaging.events import UserMoved, UserUpdated
 
-MAX_ALIASES = 5
-LOCAL_PAUSE, REMOTE_PAUSE = timedelta(days=30), timedelta(days=7)
+REMOTE_PAUSE = timedelta(days=7)
 
 
 def add_alias(*, user_id: int, alias_id: int) -> User:
@@ -64,7 +65,7 @@ def move_away(
     with atomic("accounts"):
         target = User.objects.lock(user_id, target_id).get(target_id)
         user = lock_session_owner(current)
-        permissions.move_again.check(days_to_wait=count_days_to_wait(user_id, LOCAL_PAUSE))
+        permissions.move_again.check(days_to_wait=count_days_to_wait(user_id, LOCAL_MOVE_PAUSE))
         permissions.receive_followers.check(
             is_available=actor.is_reachable and target is not None and target.is_active,
             has_moved=actor.has_moved,

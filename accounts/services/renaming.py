@@ -17,10 +17,11 @@ from accounts.services.auth.sessions import (
     start_session,
 )
 from accounts.services.mailing import warn_owner
-from accounts.usernames import MAX_FORMER_NAMES, RENAMING_PAUSE
+from accounts.usernames import MAX_FORMER_NAMES
 from common.database.transactions import atomic
 from common.errors import Conflict, Invalid
 from common.ids import new_id
+from common.limits.periods import RENAMING_PAUSE
 from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox
 from messaging.events import StaffActed, UserUpdated

@@ -8,7 +8,8 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from archives import selectors
-from archives.models import JOB_RETENTION, Job, State
+from archives.models import Job, State
+from common.limits.periods import JOB_RETENTION
 
 LEASE_DURATION = timedelta(seconds=15)
 

@@ -8,12 +8,13 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from archives import files, reading, selectors
-from archives.models import JOB_RETENTION, UNFINISHED_STATES, Job, Kind, Problem, State
+from archives.models import UNFINISHED_STATES, Job, Kind, Problem, State
 from common.database.transactions import atomic, lock
 from common.errors import Conflict, Invalid, TooMany, Unavailable
 from common.idempotency import check_key, reused_key
 from common.ids import created_at, first_id_at, new_id
 from common.limits.media import MAX_ARCHIVE_BYTES, MEGABYTE
+from common.limits.periods import JOB_RETENTION
 from common.storage import stored_files, uploads
 from grpc_services.clients import own_data
 

@@ -1,1 +1,1 @@
-"""Defines the limits on media, passwords and request rates that several services share."""
+"""Defines the limits that several services share, or that the help names."""

@@ -12,7 +12,7 @@ from common.text.lines import with_lf
 from common.text.links import find_links
 from common.text.normalizing import to_normal_form
 
-_LINK_WEIGHT = 23
+LINK_WEIGHT = 23
 _EMOJI_WEIGHT = 2
 # All other characters weigh 2.
 _SINGLE_WEIGHT_PATTERN = re.compile("[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-\u2037]")
@@ -38,7 +38,7 @@ def measure(content: str) -> int:
     content = to_normal_form("NFC", content)
     length = position = 0
     for start, end in find_links(content):
-        length += _measure_words(content[position:start]) + _LINK_WEIGHT
+        length += _measure_words(content[position:start]) + LINK_WEIGHT
         position = end
     return length + _measure_words(content[position:])
 

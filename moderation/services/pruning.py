@@ -1,15 +1,12 @@
 """Deletes old reports, and the rows of deleted accounts. Log entries are never deleted."""
 
-from datetime import timedelta
-
 from django.utils import timezone
 
 from common.database.transactions import atomic
+from common.limits.periods import REPORT_RETENTION
 from moderation.models import Case, Report
 from moderation.services.cases import lock_case, recount_open_reports_and_appeals
 
-# A closed report is kept this long, with its copies of texts and its media.
-REPORT_RETENTION = timedelta(days=30)
 _BATCH_SIZE = 200
 
 

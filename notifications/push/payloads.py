@@ -4,11 +4,10 @@ import orjson
 from django.conf import settings
 
 from common.fediverse.handles import is_handle, shorten_handle
+from common.limits.counts import MAX_PUSH_BODY_LENGTH
 from grpc_services.domain.constants import mastodon_type_of
 from hydration.shapes import Json
 from notifications.models import ADDRESSED_KINDS, Subscription
-
-MAX_BODY_LENGTH = 140
 
 _TITLES = {
     "mention": "{name} mentioned you",
@@ -90,10 +89,12 @@ def _describe(notification: Json, subscription: Subscription) -> Json:
     if is_handle(actor["username"]):  # a remote person could take a member's display name
         name = f"@{shorten_handle(actor['username'])}"
     body = _preview(notification["tweet"]) if notification["tweet"] else ""
+    if len(body) > MAX_PUSH_BODY_LENGTH:
+        body = f"{body[: MAX_PUSH_BODY_LENGTH - 1]}…"
     return {
         "icon": site_of(subscription) + (actor["avatar_url"] or f"/avatars/{actor['id']}.png"),
         "title": _find_title(notification).format(name=name),
-        "body": body if len(body) <= MAX_BODY_LENGTH else f"{body[: MAX_BODY_LENGTH - 1]}…",
+        "body": body,
     }
 
 

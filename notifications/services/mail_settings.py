@@ -1,18 +1,15 @@
 """Stores who wants mail about unread notifications, and when to look for those."""
 
 from collections.abc import Iterable
-from datetime import timedelta
 
 from django.conf import settings
 from django.utils import timezone
 
 from common.errors import Invalid
+from common.limits.periods import UNREAD_DELAY
 from grpc_services.clients import enforcement
 from notifications.expected import Key
 from notifications.models import ADDRESSED_KINDS, Inbox, MailSetting
-
-# A notification causes a mail when it has been unread for this long.
-UNREAD_DELAY = timedelta(minutes=15)
 
 
 def find_refusal(user_id: int) -> str | None:

@@ -13,12 +13,12 @@ from common.database.transactions import atomic
 from common.errors import TooMany
 from common.fediverse.handles import is_handle
 from common.ids import created_at
+from common.limits.periods import UNREAD_DELAY
 from grpc_services.clients import accounts, mails
 from grpc_services.clients.tweets import ThreadMute, find_thread_mutes
 from messaging import periodic
 from notifications.models import ADDRESSED_KINDS, NO_CHAT, Inbox, MailSetting, Notification, State
 from notifications.pages import serialize_for_recipients
-from notifications.services.mail_settings import UNREAD_DELAY
 
 MIN_PAUSE = timedelta(hours=1)
 # the pause if the user has read nothing since the last mail

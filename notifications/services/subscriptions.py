@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from common.database.transactions import atomic
 from common.errors import NotFound, no_such
+from common.limits.counts import MAX_SUBSCRIPTIONS
 from grpc_services.clients.sessions import Session
 from grpc_services.domain.constants import PushPolicy
 from messaging import periodic
@@ -16,7 +17,6 @@ from notifications.push import app_tokens
 from notifications.push.selectors import find_ended_ids, get_subscription
 from notifications.services.writing import create_inboxes
 
-MAX_SUBSCRIPTIONS = 20  # per user; a new subscription replaces the least recently renewed
 _CHECK_INTERVAL = timedelta(days=1)
 _BATCH_SIZE = 500
 

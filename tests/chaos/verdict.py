@@ -7,7 +7,7 @@ from threading import Event, Thread
 
 import psycopg2
 
-from accounts.services.auth.recovery_codes import NUM_CODES
+from common.limits.counts import NUM_RECOVERY_CODES
 from deploy.local.conditions import wait_until
 from grpc_services.clients import polls
 from tests.chaos.ledgers import compare_tweets
@@ -42,7 +42,8 @@ STORED_WRITES_SQL = {
     "factor": f"SELECT username FROM otp_totp_totpdevice {_JOIN_OWNER_SQL} "
     "WHERE confirmed AND two_factor",
     # This returns a row for each missing code, so it also finds a factor without its codes.
-    "spent code": f"SELECT username FROM accounts_user, generate_series(1, {NUM_CODES}) number "
+    "spent code": "SELECT username FROM accounts_user, "
+    f"generate_series(1, {NUM_RECOVERY_CODES}) number "
     "WHERE two_factor AND number > "
     "(SELECT count(*) FROM accounts_recoverycode WHERE user_id = accounts_user.id)",
     "export": f"SELECT username FROM archives_job {_JOIN_OWNER_SQL} "

@@ -14,6 +14,7 @@ from django.utils import timezone
 
 from common.database.leasing import lease_one
 from common.database.transactions import alias, atomic, lock
+from common.limits.periods import AUTO_DELETION_DELAY
 from common.observability.metrics import AUTO_DELETION_OVERDUE
 from grpc_services.clients import accounts, federation, mails
 from messaging import periodic
@@ -23,7 +24,6 @@ from tweets.models import AutoDeletion, Tweet
 from tweets.selectors.auto_deletion import filter_deletable, select_old
 from tweets.services.deletion import BATCH_SIZE, remove_reposts, remove_tweets
 
-GRACE_PERIOD = timedelta(hours=24)
 PASS_INTERVAL = timedelta(days=1)
 LEASE_DURATION = timedelta(minutes=1)
 # One call of the job ends after this many batches, or once it has deleted a full batch.
@@ -35,7 +35,7 @@ MAX_BACKLOG = 100
 def set_rule(*, user_id: int, **choices: Any) -> AutoDeletion:
     """Replaces the user's rule. The caller has checked the password."""
     mails.warn_of_deletion(user_id=user_id)  # first, so that no rule exists without the warning
-    starts_at = timezone.now() + GRACE_PERIOD
+    starts_at = timezone.now() + AUTO_DELETION_DELAY
     rule = AutoDeletion(user_id=user_id, starts_at=starts_at, due_at=starts_at, **choices)
     with atomic("tweets"):
         lock("tweets", f"automatic deletion of {user_id}")
@@ -49,7 +49,7 @@ def remove_rule(user_id: int) -> None:
 
 def restart_grace_periods(**conditions: object) -> None:
     """Gives the owners of the matching rules another day, because old tweets have come back."""
-    starts_at = timezone.now() + GRACE_PERIOD
+    starts_at = timezone.now() + AUTO_DELETION_DELAY
     AutoDeletion.objects.filter(**conditions).update(
         starts_at=starts_at, due_at=starts_at, cursor=0
     )

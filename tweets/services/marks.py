@@ -15,14 +15,13 @@ from django.utils import timezone
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import no_such
 from common.ids import new_ids
+from common.limits.counts import MAX_PINNED
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import MarksChanged
 from messaging.outbox import publish
 from tweets import permissions, selectors
 from tweets.models import Bookmark, Pin, ThreadMute, Tweet
-
-MAX_PINNED = 5
 
 
 def bookmark(*, tweet_id: int, user_id: int, folder: str | None = None) -> TweetRecord:

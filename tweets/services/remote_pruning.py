@@ -11,6 +11,7 @@ from django.utils import timezone
 from common.database.transactions import atomic
 from common.fediverse.handles import is_handle
 from common.ids import first_id_at
+from common.limits.periods import REMOTE_POST_RETENTION
 from common.observability.metrics import ROWS_PRUNED
 from grpc_services.clients import enforcement, moderation
 from grpc_services.domain.constants import MENTIONED
@@ -29,7 +30,6 @@ from tweets.models import (
 )
 from tweets.models.tweets import LOCAL_REPLY
 from tweets.services.deletion import BATCH_SIZE, remove_tweets
-from tweets.services.remote.posts import RETENTION
 from tweets.text.entities import load_mentions
 
 # A post with more reposts is kept, without asking whether a member made one of them.
@@ -64,7 +64,7 @@ def prune_remote_posts() -> None:
         )
         # A post that moderators have removed has an `Origin`, and must never be fetched again.
         sources.filter(~_has(Tweet, "id"), ~_has(Origin, "id")).delete()
-        sources.update(check_at=now + RETENTION)
+        sources.update(check_at=now + REMOTE_POST_RETENTION)
         # A thread goes from its last replies upwards, so that it never shows a deleted parent.
         parent_ids |= _delete_gaps(parent_ids)
         RemoteTweet.objects.filter(_has(Tweet, "id"), id__in=parent_ids).update(check_at=now)
@@ -84,7 +84,7 @@ def _list_untouched(ids: Collection[int], now: datetime) -> list[Tweet]:
             ~_has(SensitiveMark, "tweet_id"),
             ~_has(DraftReference, "target_id"),
             ~_has(Gap, "parent_id"),
-            ~_has(Tweet, "repost_of", id__gt=first_id_at(now - RETENTION)),
+            ~_has(Tweet, "repost_of", id__gt=first_id_at(now - REMOTE_POST_RETENTION)),
             ~_has(ThreadMute, "tweet_id"),
             ~Exists(Tweet.objects.filter(LOCAL_REPLY, root_id=thread_id)),
             ~Exists(Tweet.objects.filter(id=thread_id, url="")),

@@ -12,9 +12,8 @@ from accounts.models import Grant, Login, SpentRefresh, User
 from accounts.selectors.auth.factors import has_factor
 from common.database.index_order import newest_of
 from common.http.pagination import Page, cut_page
+from common.limits.periods import CONFIRMATION_LIFETIME
 from grpc_services.clients.sessions import Session
-
-CONFIRMATION_LIFETIME = timedelta(minutes=10)
 
 
 def find_ended_sessions(sessions: Collection[Session]) -> list[Session]:

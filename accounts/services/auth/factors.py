@@ -26,8 +26,8 @@ from accounts.services.mailing import warn_owner
 from accounts.services.roles import require_other_administrator
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import Conflict, Invalid, Unavailable, no_such
+from common.limits.counts import MAX_PASSKEYS
 
-MAX_PASSKEYS = 10
 _DEVICE_NAME = "authenticator"
 
 

@@ -1,7 +1,5 @@
 """Links with which an administrator lets a member choose a new password, without any mail."""
 
-from datetime import timedelta
-
 from django.core import signing
 from django.utils import timezone
 
@@ -13,9 +11,9 @@ from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.mailing import warn_owner
 from common.database.transactions import atomic
 from common.errors import Conflict, no_such
+from common.limits.periods import PASSWORD_LINK_LIFETIME
 from common.times import format_time
 
-LINK_LIFETIME = timedelta(hours=24)
 _SALT = "accounts.password_links"
 
 
@@ -48,7 +46,7 @@ def make_password_link(*, user_id: int, maker: User) -> str:
 def find_password_link_owner(link: str) -> User | None:
     """Returns None for an expired link, or one of another kind. Raises `Invalid` if it is void."""
     try:
-        user_id, epoch, maker_id = signing.loads(link, salt=_SALT, max_age=LINK_LIFETIME)
+        user_id, epoch, maker_id = signing.loads(link, salt=_SALT, max_age=PASSWORD_LINK_LIFETIME)
     except signing.BadSignature:
         return None
     user: User | None = User.objects.members().filter(id=user_id, session_epoch=epoch).first()

@@ -5,8 +5,6 @@ has an account. The relay mails the links later. Pending mails therefore survive
 requests never wait for the mail server.
 """
 
-from datetime import timedelta
-
 from django.core import signing
 from django.utils import timezone
 
@@ -21,10 +19,9 @@ from accounts.services.auth.sessions import Session, set_password, start_session
 from accounts.services.mailing import send_due
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
 from common.http.throttling import count_owner
+from common.limits.periods import RESET_LINK_LIFETIME
 from messaging import periodic
 
-# Links expire after this time, and so do requests that could not be mailed.
-RESET_LINK_LIFETIME = timedelta(hours=1)
 _SALT = "accounts.recovery"
 
 

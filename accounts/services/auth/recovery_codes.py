@@ -5,8 +5,8 @@ import textwrap
 
 from accounts.models import RecoveryCode
 from accounts.selectors.auth.apps import digest_of
+from common.limits.counts import NUM_RECOVERY_CODES
 
-NUM_CODES = 10
 # Crockford's base 32 omits the letters that people mistake for digits.
 _ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz"  # pragma: allowlist secret
 _MISREADINGS = str.maketrans("oil", "011")
@@ -15,7 +15,10 @@ _LENGTH = 16  # 80 bits are too many to guess, even from a stolen digest
 
 def replace_codes(user_id: int) -> list[str]:
     """Replaces the user's codes in the caller's transaction. Only their digests are stored."""
-    codes = ["".join(secrets.choice(_ALPHABET) for _ in range(_LENGTH)) for _ in range(NUM_CODES)]
+    codes = [
+        "".join(secrets.choice(_ALPHABET) for _ in range(_LENGTH))
+        for _ in range(NUM_RECOVERY_CODES)
+    ]
     RecoveryCode.objects.filter(user_id=user_id).delete()
     RecoveryCode.objects.bulk_create(
         RecoveryCode(digest=_digest(user_id, code), user_id=user_id) for code in codes

@@ -21,12 +21,12 @@ from common.database.transactions import atomic, with_new_id
 from common.errors import Invalid
 from common.fediverse.domains import MAX_LABELS, extract_domain, list_blockable_domains
 from common.fediverse.handles import is_own_host
+from common.limits.counts import MAX_DOMAIN_BLOCKS
 from grpc_services.clients.accounts import Pair
 from hydration.invalidate import Change, drop, drop_after_commit
 from messaging import outbox, periodic
 from messaging.events import DomainBlockChanged
 
-MAX_DOMAIN_BLOCKS = 20_000
 # One slice examines this many pairs of users, and ends the follows of `MAX_ENDED_PAIRS` of them.
 SLICE_SIZE = 1000
 MAX_ENDED_PAIRS = 50

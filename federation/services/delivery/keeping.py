@@ -10,10 +10,11 @@ from django.db.models import Q
 from django.utils import timezone
 
 from common.database.transactions import atomic
+from common.limits.periods import DURABLE_DELIVERY_LIFETIME
 from federation.models import Actor, Delivery, FailedAttempt, FailingInbox, Key, Kind, Wait
 from federation.protocol import uris
 from federation.selectors import inboxes
-from federation.services.delivery import queueing, waiting
+from federation.services.delivery import waiting
 
 MAX_MOVES = 3
 MAX_FAILURES = 3  # of an inbox, before a delivery for its host goes to another
@@ -93,7 +94,7 @@ def _keep(delivery: Delivery) -> None:
             kind__in=_BLOCK_KINDS, sender_id=delivery.sender_id, actor_uri=delivery.actor_uri
         )
         if inboxes.is_blocked_by(delivery.actor_uri, delivery.sender_id):  # that may last for years
-            Delivery.objects.filter(related).update(expires_at=now + queueing.DURABLE_LIFETIME)
+            Delivery.objects.filter(related).update(expires_at=now + DURABLE_DELIVERY_LIFETIME)
     # Deliveries that are kept within the same hour return together.
     until = (now + RETRY_INTERVAL).replace(minute=0, second=0, microsecond=0)
     waiting.set_aside(delivery, related, Wait.REFUSAL, until)

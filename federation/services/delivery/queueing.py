@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from common.database.transactions import atomic
+from common.limits.periods import DURABLE_DELIVERY_LIFETIME
 from federation.models import (
     DEAD_AFTER,
     DURABLE_KINDS,
@@ -33,7 +34,7 @@ from messaging.events import DeliverySliced
 
 SLICE_SIZE = 1000  # in inboxes
 # A delivery outlasts an outage of a week, and the pause after it.
-LIFETIME, DURABLE_LIFETIME = timedelta(days=8), timedelta(days=90)
+LIFETIME = timedelta(days=8)
 
 
 class Broadcast(NamedTuple):
@@ -161,7 +162,7 @@ def queue(deliveries: Sequence[Delivery], *, even_if_dead: bool = False) -> list
         if key not in used_lanes:
             used_lanes[key] = waiting.lane_of(host, row.sender_id)
         row.lane_id = used_lanes[key].id
-        row.expires_at = now + (DURABLE_LIFETIME if is_durable else LIFETIME)
+        row.expires_at = now + (DURABLE_DELIVERY_LIFETIME if is_durable else LIFETIME)
         rows.append(row)
     lanes.open_lanes(used_lanes.values())
     Delivery.objects.bulk_create(rows, ignore_conflicts=True)

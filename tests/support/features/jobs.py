@@ -10,9 +10,10 @@ from django.utils import timezone
 from rest_framework.test import APIClient
 
 from archives import files
-from archives.models import JOB_RETENTION, Job
+from archives.models import Job
 from archives.services.running import Runner
 from common.ids import new_id
+from common.limits.periods import JOB_RETENTION
 from tests.support.factories import PASSWORD
 
 

@@ -10,9 +10,9 @@ from pytest_django import Settings
 
 from accounts import services
 from accounts.models import User
+from common.limits.counts import MAX_SUBSCRIPTIONS
 from notifications.models import Subscription
 from notifications.push.keys import from_point, from_text
-from notifications.services.subscriptions import MAX_SUBSCRIPTIONS
 from tests.support.features.push import ENDPOINT, Device, PushService
 from tests.support.visitors.third_party import AppClient, app_of, check
 

@@ -87,7 +87,7 @@ def test_an_edit_of_an_old_tweet_notifies_nobody_of_it_again(
 ) -> None:
     answer = services.reply(user_id=bob.id, parent_id=tweet.id, content="hi @carol")
     assert (notified(alice), notified(carol)) == (["reply by bob"], ["mention by bob"])
-    monkeypatch.setattr("notifications.services.pruning.RETENTION", timedelta(0))
+    monkeypatch.setattr("notifications.services.pruning.NOTIFICATION_RETENTION", timedelta(0))
     assert prune_notifications() == 2
 
     services.edit_tweet(tweet_id=answer.id, user_id=bob.id, content="hello @carol")

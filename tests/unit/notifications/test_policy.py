@@ -312,7 +312,7 @@ def test_a_request_goes_with_its_last_notification(bob: User, recipient: Recipie
 
 
 def test_old_requests_are_pruned(stranger: Person, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(pruning, "RETENTION", timedelta(minutes=-1))
+    monkeypatch.setattr(pruning, "NOTIFICATION_RETENTION", timedelta(minutes=-1))
 
     assert (services.prune_notifications(), Request.objects.count()) == (2, 0)
 

@@ -19,6 +19,7 @@ from common.database.transactions import atomic, violates_constraint, with_new_i
 from common.errors import OUTAGES, no_such
 from common.fediverse.handles import is_handle
 from common.ids import new_id
+from common.limits.periods import REMOTE_POST_RETENTION
 from common.postgresql.statements import Row
 from common.times import from_ms, to_ms
 from grpc_services.attributes import attributes_of
@@ -54,8 +55,6 @@ from tweets.text.remote_text import build_content
 
 # An older post is stored like an import: it gets an id of its date, and enters no timeline.
 MAX_NEW_AGE = timedelta(days=1)
-# Pruning first looks at a post this long after its arrival.
-RETENTION = timedelta(days=30)
 MAX_VERSIONS = 50  # no rate limit bounds the edits of a remote post
 _ID_SPREAD = 2**22
 _URI_CONSTRAINTS = ("tweets_remotetweet_uri_key", "tweets_remotetweet.uri")
@@ -76,7 +75,7 @@ class _Source(NamedTuple):
                 "user_id": tweet.user_id,
                 "version": self.post.version,
                 "files": remote_files.dump(self.files),
-                "check_at": timezone.now() + RETENTION,
+                "check_at": timezone.now() + REMOTE_POST_RETENTION,
             },
         )
 

@@ -17,9 +17,10 @@ from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import QueuedMail, ResetRequest, User
-from accounts.services.auth.password_reset import RESET_LINK_LIFETIME, make_link
+from accounts.services.auth.password_reset import make_link
 from common.errors import Unavailable
 from common.http.revocation import revocations
+from common.limits.periods import RESET_LINK_LIFETIME
 from tests.support.factories import PASSWORD
 from tests.support.features.sessions import hello, log_in, refresh
 from tests.support.fixture_types import Rates, SignIn

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator
-from datetime import timedelta
 from functools import cache
 from urllib.parse import urljoin, urlsplit
 
@@ -12,24 +11,10 @@ from django.test import Client
 from pytest_django import Settings
 from selectolax.lexbor import LexborHTMLParser, LexborNode
 
-from accounts import usernames
 from accounts.models import User
-from accounts.selectors.auth import sessions
-from accounts.services import moving
-from accounts.services.auth import factors, password_links, password_reset, recovery_codes
-from accounts.services.relations import domain_blocks
-from archives.models import JOB_RETENTION
-from common.text.length import measure
-from federation.services.delivery import queueing
-from moderation.services.pruning import REPORT_RETENTION
-from notifications.push import payloads
-from notifications.services import mail_settings, pruning, subscriptions
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.visitors.visible_text import read_page, read_python, read_template
 from tests.unit.web.conftest import Visit
-from tweets.services import auto_deletion, marks
-from tweets.services.remote import posts
-from web.help_limits import SERVICE_LIMITS
 from web.help_pages import FOLDER, TOPICS
 
 pytestmark = pytest.mark.django_db
@@ -244,30 +229,3 @@ def test_every_file_is_a_topic_with_its_title() -> None:
     titles = {file.stem: file.read_text().partition("\n")[0] for file in FOLDER.iterdir()}
 
     assert titles == {name: f"# {topic.title}" for name, topic in TOPICS.items()}
-
-
-def test_the_help_repeats_the_limits_of_the_services() -> None:
-    originals: dict[str, int | timedelta] = {
-        "archive_retention": JOB_RETENTION,
-        "blocked_servers": domain_blocks.MAX_DOMAIN_BLOCKS,
-        "confirmation_lifetime": sessions.CONFIRMATION_LIFETIME,
-        "deletion_delay": auto_deletion.GRACE_PERIOD,
-        "deletion_retries": queueing.DURABLE_LIFETIME,
-        "link_length": measure("https://example.com"),
-        "moving_pause": moving.LOCAL_PAUSE,
-        "notification_retention": pruning.RETENTION,
-        "old_accounts": moving.MAX_ALIASES,
-        "passkeys": factors.MAX_PASSKEYS,
-        "password_link_lifetime": password_links.LINK_LIFETIME,
-        "pinned_posts": marks.MAX_PINNED,
-        "push_devices": subscriptions.MAX_SUBSCRIPTIONS,
-        "push_length": payloads.MAX_BODY_LENGTH,
-        "recovery_codes": recovery_codes.NUM_CODES,
-        "remote_post_retention": posts.RETENTION,
-        "renaming_pause": usernames.RENAMING_PAUSE,
-        "report_retention": REPORT_RETENTION,
-        "reset_link_lifetime": password_reset.RESET_LINK_LIFETIME,
-        "unread_delay": mail_settings.UNREAD_DELAY,
-    }
-
-    assert originals == SERVICE_LIMITS
