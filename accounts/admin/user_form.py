@@ -24,9 +24,9 @@ from grpc_services.domain.constants import (
     MAX_FIELD_NAME_LENGTH,
     MAX_FIELD_VALUE_LENGTH,
     MAX_PROFILE_FIELDS,
+    PROFILE_TEXTS,
 )
 
-PROFILE_FIELDS = ("display_name", "bio", "website", "location")
 # The two inputs of each of the profile's custom fields.
 CUSTOM_FIELD_ROWS = tuple(
     (f"name_{row}", f"value_{row}") for row in range(1, MAX_PROFILE_FIELDS + 1)
@@ -126,7 +126,7 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
         cleaned: dict[str, Any] = self.cleaned_data
         changes: dict[str, Any] = {
             name: text
-            for name in PROFILE_FIELDS
+            for name in PROFILE_TEXTS
             if name in self.changed_data
             and not is_unchanged(getattr(self.instance, name), text := cleaned.get(name, ""))
         }
@@ -143,7 +143,7 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
     def collect_profile_changes(self) -> dict[str, Any]:
         """Returns the arguments of `services.update_profile`. The form must be valid."""
         cleaned = self.cleaned_data
-        changes = {name: cleaned[name] for name in PROFILE_FIELDS if name in self.changed_data}
+        changes = {name: cleaned[name] for name in PROFILE_TEXTS if name in self.changed_data}
         if self._has_changed_custom_fields():
             custom_fields = (
                 ProfileField(cleaned[name], cleaned[value]) for name, value in CUSTOM_FIELD_ROWS

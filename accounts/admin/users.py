@@ -25,7 +25,7 @@ from accounts.admin.leaving import MarkAsLeft, Readmit
 from accounts.admin.member_tasks import MemberTask
 from accounts.admin.password_link import MakePasswordLink
 from accounts.admin.user_filters import RoleFilter, StateFilter
-from accounts.admin.user_form import CUSTOM_FIELD_ROWS, PROFILE_FIELDS, UserForm
+from accounts.admin.user_form import CUSTOM_FIELD_ROWS, UserForm
 from accounts.mail import texts
 from accounts.models import Follow, FormerUsername, Invitation, User, UserQuerySet
 from accounts.profiles import load_fields
@@ -35,6 +35,7 @@ from accounts.services import renaming, roles
 from common.admin import LargeTableAdmin, format_admin_time
 from common.errors import ServiceError
 from common.ids import parse_id_unless_username
+from grpc_services.domain.constants import PROFILE_TEXTS
 
 # The buttons on a member's page, in their order.
 TASKS: tuple[type[MemberTask], ...] = (MakePasswordLink, ResetFactors, MarkAsLeft, Readmit)
@@ -160,10 +161,10 @@ class UserAdmin(LargeTableAdmin):
 
         Django would display their form inputs as empty on such a page.
         """
-        profile: tuple[Any, ...] = (*PROFILE_FIELDS, "custom_fields", "former_names")
+        profile: tuple[Any, ...] = (*PROFILE_TEXTS, "custom_fields", "former_names")
         if self.has_change_permission(request, obj):
             names = ("new_username", "former_names", "revoke_former_names")
-            profile = (*PROFILE_FIELDS, *CUSTOM_FIELD_ROWS, *names)
+            profile = (*PROFILE_TEXTS, *CUSTOM_FIELD_ROWS, *names)
         is_remote = obj and obj.is_remote
         summary = ("name", "url", "state") if is_remote else ("role", *_SUMMARY_FIELDS)
         details = [name for name in _DETAIL_FIELDS if not (is_remote and name == "email_state")]

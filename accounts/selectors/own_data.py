@@ -38,12 +38,12 @@ from common.database.index_order import oldest_of
 from common.ids import created_at
 from grpc_services.clients import media
 from grpc_services.clients.own_data import Row, serialize_attachment
-from grpc_services.domain.constants import POLICY_CHOICES
+from grpc_services.domain.constants import POLICY_CHOICES, PROFILE_TEXTS
 from grpc_services.own_data import Source, per_row
 
 _FOLLOW_CHOICES = ("notifies", "shows_reposts")
 _PROFILE_FIELDS = (
-    *("username", "email", "display_name", "bio", "website", "location"),
+    *("username", "email", *PROFILE_TEXTS),
     *("locked", "hides_follows", "bot", "messages_from", "created_at"),
     *POLICY_CHOICES,
 )

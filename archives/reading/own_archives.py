@@ -41,7 +41,7 @@ from common.text.storable import storable
 from common.times import parse_time
 from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.imports import TWEET_KEY_PATTERN
-from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES
+from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES, PROFILE_TEXTS
 
 _FORMAT = "microblog-archive"
 _VERSION = 1
@@ -77,10 +77,7 @@ NOT_IMPORTED = {
     "notification_policy": "the filters for notifications",
     "accepted_senders": "accepted notification requests",
 }
-_PROFILE_FIELDS = (
-    *("display_name", "bio", "website", "location", "fields", "avatar", "header"),
-    *("locked", "hides_follows", "bot"),
-)
+_PROFILE_FIELDS = (*PROFILE_TEXTS, "fields", "avatar", "header", "locked", "hides_follows", "bot")
 _MAX_URI_LENGTH = 300  # bounds the memory; a bookmark with a longer URI loses its folder
 _MAX_PINS = 100
 _MAX_FOLDER_LENGTH = 50  # characters

@@ -22,6 +22,7 @@ from common.storage.stored_files import open_seekable
 from common.times import format_time, parse_time
 from grpc_services.clients import own_data
 from grpc_services.clients.own_data import Row
+from grpc_services.domain.constants import PROFILE_TEXTS
 
 log = logging.getLogger(__name__)
 
@@ -61,6 +62,7 @@ class Archive:
                 "index.html",
                 "index.html",
                 profile=profile,
+                profile_texts=PROFILE_TEXTS,
                 parts=list_sections(),
                 written=self._written,
                 tables=tables.TABLES,

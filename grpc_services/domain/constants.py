@@ -10,6 +10,9 @@ from typing import Any, Final, Literal, get_args
 # Every username matches this pattern. The accounts service has the exact rule.
 USERNAME_PATTERN = r"[A-Za-z0-9_.-]{1,30}"
 MAX_LISTS = 50  # per user
+# The texts of a profile that its owner writes. The settings, the admin, reports, exports and
+# imports all take them from here.
+PROFILE_TEXTS: Final = ("display_name", "bio", "website", "location")
 MAX_DISPLAY_NAME_LENGTH, MAX_BIO_LENGTH = 50, 160
 MAX_REMOTE_BIO_LENGTH = 500
 MAX_PROFILE_FIELDS = 4

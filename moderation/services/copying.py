@@ -10,6 +10,7 @@ from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import MENTIONED, Tweet
 from grpc_services.clients.versions import EarlierVersion, get_earlier_media, get_earlier_versions
 from grpc_services.domain import link_previews
+from grpc_services.domain.constants import PROFILE_TEXTS
 from hydration.visibility import audience_of, may_report_under_block
 from moderation.models import Snapshot
 
@@ -21,7 +22,7 @@ _REMOVED_ALT = "removed by an edit"
 
 def copy_profile(user: accounts.User) -> Snapshot:
     fields = [f"{name}: {value}" for name, value in user.fields]
-    lines = [user.display_name, user.bio, user.website, user.location, *fields]
+    lines = [*(getattr(user, name) for name in PROFILE_TEXTS), *fields]
     attachments = _serialize_attachments(filter(None, (user.avatar, user.header)))
     return Snapshot(tweet_id=None, text=_join(lines), pictures=attachments)
 

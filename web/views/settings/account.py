@@ -4,7 +4,6 @@ from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from itertools import zip_longest
-from typing import Final
 
 from django.contrib import messages
 from django.http import HttpResponse
@@ -13,6 +12,7 @@ from django.shortcuts import redirect
 from accounts import operations as accounts
 from common.errors import OUTAGES, Invalid, NotFound, ServiceError
 from common.http.multipart import takes_files
+from grpc_services.domain.constants import MAX_PROFILE_FIELDS, PROFILE_TEXTS
 from hydration.shapes import Json
 from operations.json_types import ProfileField, User
 from web.forms.factors import must_repeat_login
@@ -36,8 +36,6 @@ from web.visitors import (
 )
 
 _THEMES = {"": "Same as the device", "light": "Light", "dark": "Dark"}
-_TEXT_FIELDS: Final = ("display_name", "bio", "website", "location")
-_MAX_FIELDS = 4
 _LOGIN_METHODS = {
     "password": "Logged in with the password",  # pragma: allowlist secret
     "registration": "Created the account",
@@ -77,7 +75,7 @@ def profile(request: Request) -> HttpResponse:
         names, values = form.getlist("field_name"), form.getlist("field_value")
         pairs = zip_longest(names, values, fillvalue="")
         fields = [ProfileField(name=name, value=value) for name, value in pairs if name or value]
-        for key in _TEXT_FIELDS:
+        for key in PROFILE_TEXTS:
             user[key] = form.get(key, "")
         if user["website"] and "://" not in user["website"]:
             user["website"] = f"https://{user['website']}"
@@ -88,7 +86,7 @@ def profile(request: Request) -> HttpResponse:
         images.upload(request)
         if not all(field["name"] for field in user["fields"]):
             raise Invalid("", fields={"fields": ["give each fact a name"]})
-        changes: Json = {key: user[key] for key in _TEXT_FIELDS}
+        changes: Json = {key: user[key] for key in PROFILE_TEXTS}
         changes |= images.as_changes()
         accounts.update_profile(**changes | {"fields": user["fields"], "bot": user["bot"]})
         messages.success(request, "Your profile is saved.")
@@ -96,7 +94,7 @@ def profile(request: Request) -> HttpResponse:
         renew_avatar(response)
         return response
 
-    empty_rows = range(_MAX_FIELDS - len(user["fields"]))
+    empty_rows = range(MAX_PROFILE_FIELDS - len(user["fields"]))
     return handle_form(
         request,
         "settings_profile.html",
