@@ -15,6 +15,7 @@ from common.http.serializers import (
     StrictSerializer,
     TextField,
 )
+from grpc_services.domain.constants import MAX_REPORTED_TWEETS
 from hydration.fields import (
     FLAG,
     ID,
@@ -27,8 +28,6 @@ from hydration.fields import (
     serialize_shape,
 )
 from moderation.models import MAX_TEXT_LENGTH, Reason, Report
-
-MAX_REPORTED_TWEETS = 20
 
 _IDS = Kind(
     lambda ids: list(map(str, ids)),

@@ -10,6 +10,7 @@ from grpc_services.clients import accounts, drafts, enforcement, participants, t
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.notifications import Kind
 from grpc_services.clients.tweets import MarkKey, Reaction, ReactionKind, ThreadMute, Tweet
+from grpc_services.domain.constants import KINDS_WITHOUT_SENDER
 from hydration.audiences import load_for_viewers
 from hydration.filters import find_filters
 from hydration.visibility import People, audience_of
@@ -21,8 +22,6 @@ BATCH_SIZE = 1000
 
 REACTION_KINDS: tuple[ReactionKind, ...] = ("like", "repost")
 TWEET_KINDS: tuple[Kind, ...] = (*REACTION_KINDS, *POST_KINDS)
-# The kinds whose actor may be the recipient.
-_SELF_KINDS: tuple[Kind, ...] = ("poll", "draft_failed", "moderation", "report")
 NO_SUBJECT = 0
 
 # Facts that may hide an actor from the recipient. "deleted" is not needed for reactions, because
@@ -129,7 +128,7 @@ def _find_states(keys: Collection[Key], tweets_by_id: Mapping[int, Tweet]) -> di
     states = {}
     for key in valid_keys:
         relation = relations.get(key.user_pair)
-        should_notify = key.user_id != key.actor_id or key.kind in _SELF_KINDS
+        should_notify = key.user_id != key.actor_id or key.kind in KINDS_WITHOUT_SENDER
         if should_notify and not (relation and relation.deleted):
             # Reactions do not need a visibility check, because their recipient wrote the tweet.
             tweet = tweets_by_id.get(key.subject_id) if key.kind in POST_KINDS else None

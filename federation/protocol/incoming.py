@@ -15,6 +15,7 @@ from federation.protocol.properties import (
     list_objects,
 )
 from federation.protocol.stored import as_json
+from grpc_services.domain.constants import MAX_REPORTED_TWEETS
 from hydration.shapes import Json
 
 # The object of these activities is a user. That of the other undoable ones is a tweet.
@@ -40,7 +41,6 @@ RESTRICTED_ANNOUNCE = "RestrictedAnnounce"  # it does not address everyone
 VOTE = "Vote"  # a `Create` of one or several choices in a local poll
 # These respond to a `QuoteRequest`. `target_id` is the quote, and `post_uri` the stamp.
 ACCEPT_QUOTE, REJECT_QUOTE = "AcceptQuote", "RejectQuote"
-_MAX_REPORTED_TWEETS = 20
 _MAX_COMMENT_LENGTH = 5000
 
 
@@ -189,7 +189,7 @@ def _read_flag(document: Json, flag: Activity) -> Activity:
     if user_uri := next(filter(uris.find_url, user_uris), None):
         flag = _add_user(user_uri, flag)
     return flag._replace(
-        tweet_ids=[*filter(None, map(uris.find_tweet_id, object_uris))][:_MAX_REPORTED_TWEETS],
+        tweet_ids=[*filter(None, map(uris.find_tweet_id, object_uris))][:MAX_REPORTED_TWEETS],
         comment=texts.clean(get_prose(document, "content")[:_MAX_COMMENT_LENGTH]),
     )
 

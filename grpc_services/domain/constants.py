@@ -24,6 +24,7 @@ MAX_POLL_OPTIONS = 10  # a vote stores each choice as one digit
 MAX_POLL_OPTION_LENGTH = 50
 MAX_POLL_SECONDS = 30 * 24 * 3600
 MAX_RECIPIENTS = 50
+MAX_REPORTED_TWEETS = 20  # in one report
 MAX_MESSAGE_LENGTH = 2000  # in code points, for a direct message with stored recipients
 
 GENERAL_WARNING = "Sensitive content"  # for another server's post whose warning has no words
@@ -80,6 +81,13 @@ ApiNotificationKind = Literal[
 ]
 # `report` means that moderators closed the recipient's report. The API calls it `moderation`.
 NotificationKind = Literal[ApiNotificationKind, "report"]
+# No other user sends these kinds, so their actor may be the recipient.
+KINDS_WITHOUT_SENDER: tuple[NotificationKind, ...] = (
+    "poll",
+    "draft_failed",
+    "moderation",
+    "report",
+)
 
 # The kinds of push that a device can subscribe to. `message` stands for the mention, reply or quote
 # of a direct message.

@@ -15,11 +15,11 @@ from common.fediverse.handles import is_handle
 from common.idempotency import check_key, reused_key
 from common.ids import created_at, first_id_at
 from grpc_services.clients import accounts
+from grpc_services.domain.constants import MAX_REPORTED_TWEETS
 from messaging.events import ReportForwarded
 from messaging.outbox import publish
 from moderation import permissions
 from moderation.models import MAX_TEXT_LENGTH, Reason, Report, ReportedMedia, Snapshot
-from moderation.serializers import MAX_REPORTED_TWEETS
 from moderation.services.cases import (
     open_case,
     recount_open_reports_and_appeals,

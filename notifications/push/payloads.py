@@ -5,7 +5,7 @@ from django.conf import settings
 
 from common.fediverse.handles import is_handle, shorten_handle
 from common.limits.counts import MAX_PUSH_BODY_LENGTH
-from grpc_services.domain.constants import mastodon_type_of
+from grpc_services.domain.constants import KINDS_WITHOUT_SENDER, mastodon_type_of
 from hydration.shapes import Json
 from notifications.models import ADDRESSED_KINDS, Subscription
 
@@ -27,8 +27,6 @@ _TITLES = {
     "report": "Moderators have handled your report",
 }
 _GROUP_MESSAGE_TITLE = "{name} wrote to your group"
-# These kinds do not have a sender, so each gets a unique tag and never replaces an earlier push.
-_KINDS_WITHOUT_SENDER = ("poll", "draft_failed", "moderation", "report")
 _ATTACHMENTS = {"image": "An image", "video": "A video", "gif": "A GIF"}
 _PAGES = {
     "follow_request": "/requests",
@@ -46,7 +44,7 @@ def kind_of(notification: Json) -> str:
 
 
 def find_sender_id(notification: Json) -> int | None:
-    if kind_of(notification) in _KINDS_WITHOUT_SENDER:
+    if kind_of(notification) in KINDS_WITHOUT_SENDER:  # such a push never replaces another
         return None
     return int(notification["actors"][0]["id"])
 

@@ -21,7 +21,7 @@ from common.http.throttling import client_address
 from common.ids import EPOCH, created_at, require_id
 from common.times import format_time
 from common.tokens import suspension
-from grpc_services.domain.constants import USERNAME_PATTERN
+from grpc_services.domain.constants import MAX_REPORTED_TWEETS, USERNAME_PATTERN
 from grpc_services.people import acting
 from hydration.shapes import Json
 from moderation import operations as moderation
@@ -37,7 +37,6 @@ from web.visitors import Request, remember_roles, was_moderator
 _SUSPENDED_URL = "/suspended"
 _COOKIE = "suspension"
 _TWEET_LINK_PATTERN = re.compile(r"(?:^|/)([0-9]{1,19})/?(?:[?#].*)?$")
-_MAX_OFFERED_TWEETS = 20  # the maximum number of tweets in a report
 _CHAT_SEARCH_LIMIT = 100  # the form searches this many chats and messages for the reported user
 # The heading of each kind of action, and its consequence.
 _ACTION_TEXTS = {
@@ -149,16 +148,16 @@ def _list_reportable_tweets(
         with suppress(NotFound):
             candidates += tweets.get_conversation(chat_id, limit=_CHAT_SEARCH_LIMIT)["tweets"]
     if not is_hidden:
-        candidates += tweets.list_of_user(user["id"], limit=_MAX_OFFERED_TWEETS)["tweets"]
+        candidates += tweets.list_of_user(user["id"], limit=MAX_REPORTED_TWEETS)["tweets"]
     elif is_blocking:
         with _ignoring_blocks(request):
             with suppress(NotFound):
                 candidates[:0] = (
                     [tweets.get_thread(reported_id, limit=1)["tweet"]] if reported_id else []
                 )
-            candidates += tweets.list_of_user(user["id"], limit=_MAX_OFFERED_TWEETS)["tweets"]
+            candidates += tweets.list_of_user(user["id"], limit=MAX_REPORTED_TWEETS)["tweets"]
     users_tweets = {tweet["id"]: tweet for tweet in candidates if _is_named(tweet["author"], name)}
-    return list(users_tweets.values())[:_MAX_OFFERED_TWEETS]
+    return list(users_tweets.values())[:MAX_REPORTED_TWEETS]
 
 
 def _ignoring_blocks(request: Request) -> AbstractContextManager[object]:

@@ -17,11 +17,10 @@ from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
 from grpc_services.domain import recipients
-from grpc_services.domain.constants import MAX_RECIPIENTS
+from grpc_services.domain.constants import MAX_RECIPIENTS, MAX_REPORTED_TWEETS
 from grpc_services.own_data import MAX_PAGE_BYTES
 from grpc_services.people import acting
 from grpc_services.servers import MAX_MESSAGE_BYTES, MAX_RESPONSE_BYTES
-from moderation.serializers import MAX_REPORTED_TWEETS
 from operations import remote
 from tests.support.factories import TweetFactory
 from tests.support.features.drafts import save
