@@ -25,11 +25,6 @@ def raise_on_interrupts() -> None:
         signal.signal(number, interrupt)
 
 
-def ignore_interrupts() -> None:
-    for number in INTERRUPTS:
-        signal.signal(number, signal.SIG_IGN)
-
-
 @contextmanager
 def delayed_interrupts() -> Iterator[None]:
     """Defers interrupts until the end of the block.
