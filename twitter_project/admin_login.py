@@ -89,7 +89,7 @@ class SignInForm(AdminAuthenticationForm):
         self.cleaned_data["username"] = owner.username if owner else name.removeprefix("@")
         super().clean()
         user: Any = self.get_user()
-        if not permissions.bypass_provider.allows(**selectors.get_bypass_facts(user)):
+        if not selectors.may_use_password(user):
             raise ValidationError("This account logs in only by single sign-on.")
         user.login_method = self._check_code(user) if _needs_factor(user) else Method.PASSWORD
         if user.login_method == Method.AUTHENTICATOR:

@@ -16,6 +16,7 @@ from accounts.selectors.auth.identities import (
     find_near_expiry,
     get_bypass_facts,
     is_linked,
+    may_use_password,
     select_application,
     select_due_identities,
     select_identity,

@@ -9,6 +9,7 @@ from django.db.models import Exists, OuterRef, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
+from accounts import permissions
 from accounts.models import Application, Identity, User
 from accounts.oidc.claims import Claims
 
@@ -36,6 +37,11 @@ def get_bypass_facts(user: User) -> dict[str, bool]:
         "is_linked": is_linked(user),
         "is_superuser": user.is_superuser,
     }
+
+
+def may_use_password(user: User) -> bool:
+    """Returns False for an account that logs in only by single sign-on."""
+    return permissions.bypass_provider.allows(**get_bypass_facts(user))
 
 
 def select_identity(claims: Claims) -> QuerySet[Identity]:

@@ -25,7 +25,7 @@ def check_link_allowed(user: User, *, maker: User) -> None:
         raise Conflict("this account is suspended; restore it first")
     if user.has_left:
         raise Conflict("this member has left; readmit them first")
-    if not _may_use_password(user):
+    if not selectors.may_use_password(user):
         raise Conflict("this account logs in only by single sign-on, so it has no password")
 
 
@@ -51,10 +51,6 @@ def find_password_link_owner(link: str) -> User | None:
         return None
     user: User | None = User.objects.members().filter(id=user_id, session_epoch=epoch).first()
     is_authorized = select_administrators().filter(id=maker_id).exists()
-    if user is None or not is_authorized or not _may_use_password(user):
+    if user is None or not is_authorized or not selectors.may_use_password(user):
         raise texts.outdated_link_error()
     return user
-
-
-def _may_use_password(user: User) -> bool:
-    return permissions.bypass_provider.allows(**selectors.get_bypass_facts(user))

@@ -93,12 +93,8 @@ def make_link(user: User) -> str:
     return signing.dumps([user.id, user.session_epoch], salt=_SALT)
 
 
-def _may_use_password(user: User) -> bool:
-    return permissions.bypass_provider.allows(**selectors.get_bypass_facts(user))
-
-
 def _may_reset(user: User) -> bool:
-    return _may_use_password(user) and permissions.reset_password.allows(
+    return selectors.may_use_password(user) and permissions.reset_password.allows(
         has_trusted_email=user.has_trusted_email,
         is_unused=user.email_state == EmailState.UNCONFIRMED and is_unused(user),
     )
@@ -115,7 +111,7 @@ def _mail(request: ResetRequest) -> Outcome:
         return Outcome.DONE
     if user.is_active and _may_reset(user):
         kind = "reset" if user.has_trusted_email else "first_reset"
-    elif _may_use_password(user):
+    elif selectors.may_use_password(user):
         kind = "no_reset"
     else:
         kind = "sso_only" if user.has_trusted_email else "sso_only_unconfirmed"
