@@ -187,6 +187,16 @@ class TweetContent(TypedDict):
     media: list[Attachment]
 
 
+def warning_of(tweet: TweetContent) -> str:
+    """Returns the warning that hides the tweet's text on pages and in apps, or an empty string.
+
+    If the tweet has attachments, `sensitive` hides only those. Otherwise it hides the text. That
+    needs a warning, because Mastodon's apps apply the flag only to media.
+    """
+    hides_text = tweet["sensitive"] and not tweet["media"]
+    return tweet["content_warning"] or ("Sensitive" if hides_text else "")
+
+
 class TweetVersion(TweetContent):
     poll_options: list[str]
     descriptions: list[str]

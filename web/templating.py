@@ -20,7 +20,7 @@ from common.limits import media
 from common.site.profile import DEFAULT_DESCRIPTION
 from common.text.length import measure
 from common.times import parse_time
-from operations.json_types import Tweet, UserSummary
+from operations.json_types import Tweet, UserSummary, warning_of
 from web.display import gallery
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
@@ -179,15 +179,6 @@ def byline(user: UserSummary | None) -> str:
     if "@" in user["username"]:
         return f"@{shorten_handle(user['username'])}"
     return f"{user['display_name']} (@{user['username']})"
-
-
-def warning_of(tweet: Tweet) -> str:
-    """Returns the warning that hides the tweet's text, or an empty string.
-
-    If the tweet has attachments, `sensitive` hides only the attachments and not the text.
-    """
-    hides_text = tweet["sensitive"] and not tweet["media"]
-    return tweet["content_warning"] or ("Sensitive" if hides_text else "")
 
 
 def preview(tweet: Tweet) -> str:

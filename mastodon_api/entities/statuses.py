@@ -17,7 +17,7 @@ from mastodon_api.entities.filters import Filter, FilterResult, serialize_filter
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
 from mastodon_api.ids import status_id
 from mastodon_api.names import QUOTE_POLICIES
-from operations.json_types import Author, Tweet, TweetContent
+from operations.json_types import Author, Tweet, TweetContent, warning_of
 
 
 class Mention(TypedDict):
@@ -181,16 +181,6 @@ def is_sensitive(tweet: TweetContent) -> bool:
     return bool(tweet["sensitive"] or tweet["content_warning"])
 
 
-def spoiler_text_of(tweet: TweetContent) -> str:
-    """Returns the content warning, or "Sensitive" for a sensitive tweet without media.
-
-    Our website folds the text of such a tweet. In apps, `sensitive` hides only media, so they need
-    a warning to do the same.
-    """
-    is_folded = tweet["sensitive"] and not tweet["media"]
-    return tweet["content_warning"] or ("Sensitive" if is_folded else "")
-
-
 def serialize_poll(tweet: Tweet, viewer_id: str | None) -> Poll:
     poll = tweet["poll"]
     assert poll
@@ -232,7 +222,7 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
         "in_reply_to_id": tweet["parent_id"] and status_id(tweet["parent_id"]),
         "in_reply_to_account_id": tweet["parent_user_id"],
         "sensitive": is_sensitive(tweet),
-        "spoiler_text": spoiler_text_of(tweet),
+        "spoiler_text": warning_of(tweet),
         "visibility": VISIBILITIES[visibility],
         "language": tweet["language"] or None,
         "uri": tweet.get("uri") or (tweet_uri(tweet["id"]) if settings.FEDERATES else url),

@@ -20,13 +20,13 @@ from grpc_services.domain.constants import (
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, InvalidWithDetails, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
-from mastodon_api.entities.statuses import Status, spoiler_text_of
+from mastodon_api.entities.statuses import Status
 from mastodon_api.names import OUR_QUOTE_POLICIES, fetch_mentioned, find_unknown, find_user_ids
 from mastodon_api.params import Params, without_none
 from mastodon_api.presentation import get_accounts, get_tweet, serialize_tweet
 from mastodon_api.views.media import find_purpose, read_description, save_description
 from mastodon_api.views.scheduled import ScheduledStatus, read_time, serialize_scheduled
-from operations.json_types import Attachment, Tweet
+from operations.json_types import Attachment, Tweet, warning_of
 from tweets import operations as tweets
 
 # Matches an @ that begins a word. It does not match the second @ of a handle, or the @ of an e-mail
@@ -199,7 +199,7 @@ def _read_sensitive_change(params: Params, tweet: Tweet, warning: str, *, has_me
     if tweet["media"] or not tweet["sensitive"]:
         return {}
     if warning:
-        is_repeated = warning == spoiler_text_of(tweet) and not tweet["content_warning"]
+        is_repeated = warning == warning_of(tweet) and not tweet["content_warning"]
         return {"content_warning": ""} if is_repeated else {}
     is_unfolded = (
         flag is False or tweet["content_warning"] or params.clearable("spoiler_text") == ""

@@ -16,11 +16,12 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import VISIBILITIES, Visibility
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
-from mastodon_api.entities.statuses import is_sensitive, spoiler_text_of
+from mastodon_api.entities.statuses import is_sensitive
 from mastodon_api.ids import status_id
 from mastodon_api.names import QUOTE_POLICIES
 from mastodon_api.paging import STATUS_PAGE_SIZES, read_older_page
 from mastodon_api.params import Params
+from operations.json_types import warning_of
 from tweets import operations as tweets
 
 _DEFAULT_POLL_SECONDS = 24 * 3600
@@ -105,7 +106,7 @@ def serialize_scheduled(draft: Json, site: str) -> ScheduledStatus:
             "text": post.get("content", ""),
             "visibility": VISIBILITIES[narrowest(draft["visibility"], draft["widest_visibility"])],
             "sensitive": is_sensitive(warning_fields),
-            "spoiler_text": spoiler_text_of(warning_fields),
+            "spoiler_text": warning_of(warning_fields),
             "language": post.get("language") or None,
             "media_ids": post.get("media_ids", []),
             "poll": _serialize_poll(post["poll"]) if "poll" in post else None,

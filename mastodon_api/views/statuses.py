@@ -10,11 +10,11 @@ from federation import operations as federation
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, EmptyList
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
-from mastodon_api.entities.statuses import Status, is_sensitive, spoiler_text_of
+from mastodon_api.entities.statuses import Status, is_sensitive
 from mastodon_api.ids import status_id
 from mastodon_api.paging import read_accounts
 from mastodon_api.presentation import get_tweet, serialize_tweet, serialize_tweets
-from operations.json_types import TweetVersion
+from operations.json_types import TweetVersion, warning_of
 from tweets import operations as tweets
 
 
@@ -62,7 +62,7 @@ def get_source(call: Call, id: str) -> StatusSource:
     return {
         "id": status_id(tweet["id"]),
         "text": tweet["content"],
-        "spoiler_text": spoiler_text_of(tweet),
+        "spoiler_text": warning_of(tweet),
     }
 
 
@@ -103,7 +103,7 @@ def _serialize_version(version: TweetVersion, status: Status, site: str) -> Stat
     options = [{"title": title} for title in version["poll_options"]]
     return {
         "content": html.render_content(version["content"], version["entities"], site),
-        "spoiler_text": spoiler_text_of(version),
+        "spoiler_text": warning_of(version),
         "sensitive": is_sensitive(version),
         "created_at": version["written_at"],
         "account": status["account"],

@@ -19,14 +19,14 @@ from common.ids import EPOCH
 from common.times import parse_time
 from grpc_services.domain.constants import PUBLIC
 from grpc_services.people import acting
-from operations.json_types import Tweet
+from operations.json_types import Tweet, warning_of
 from tweets import operations as tweets
 from web.display.content import render_content
 from web.display.gallery import embeddable_media, kind_label
 from web.lookups import get_tweets
 from web.pages.decorators import page
 from web.pages.rendering import render_page
-from web.templating import byline, preview, tweet_url, warning_of
+from web.templating import byline, preview, tweet_url
 from web.views.site import announcements
 from web.visitors import Request
 
