@@ -1,6 +1,5 @@
 """Reads and writes stored files. Each function raises `Unavailable` while the storage is down."""
 
-import hashlib
 import secrets
 import shutil
 import tempfile
@@ -48,11 +47,6 @@ def fetch(key: str, folder: Path) -> Path:
                 with closing(storage.stream(key)) as body:
                     shutil.copyfileobj(body, copy)
         return path
-
-
-def digest_of(path: Path) -> str:
-    with path.open("rb") as content:
-        return hashlib.file_digest(content, "sha256").hexdigest()
 
 
 def delete(keys: Iterable[str]) -> None:

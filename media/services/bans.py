@@ -10,6 +10,7 @@ from django.db.models import Q, QuerySet
 
 from common.batches import batched
 from common.database.transactions import atomic
+from common.storage.checksums import hash_file
 from grpc_services.domain.link_previews import key_of
 from media import files, permissions
 from media.models import LINK_PURPOSE, Ban, LinkBan, Media
@@ -100,7 +101,7 @@ def add_file_digests(media_ids: Collection[int]) -> None:
     incomplete_bans = Ban.objects.filter(id__in=media_ids, file_digest="", is_lifted=False)
     for media in Media.objects.filter(id__in=incomplete_bans.values("id")).exclude(file_key=""):
         with suppress(FileNotFoundError), files.work_folder() as folder:
-            digest = files.digest_of(files.fetch(media.file_key, folder))
+            digest = hash_file(files.fetch(media.file_key, folder))
             # Removes the copies that were uploaded since the ban.
             remove(Media.objects.filter(user_id=media.user_id, upload_digest=digest))
             incomplete_bans.filter(id=media.id).update(file_digest=digest)

@@ -17,6 +17,7 @@ from common.idempotency import check_key, reused_key
 from common.ids import first_id_at
 from common.limits import media as limits
 from common.storage import uploads
+from common.storage.checksums import hash_file
 from media import files, processing, selectors
 from media.models import Media, State
 from media.services.bans import check_file
@@ -54,7 +55,7 @@ def upload(
     new_media.is_remote = bool(remote_kinds)
     with files.work_folder() as folder:
         source = _fetch(upload_key, folder)
-        new_media.upload_digest = files.digest_of(source)
+        new_media.upload_digest = hash_file(source)
         if key is not None:
             check_key(key)
             new_media.request_hash = _hash(new_media.upload_digest, f"{purpose} {box} {alt}")

@@ -8,7 +8,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import IO
 
-from upkeep.backups.manifest import hash_file
+from common.storage.checksums import hash_file
 
 BLOCK_BYTES = 1 << 20
 # This much disk space is left free, because the running site may use the same disk.

@@ -9,7 +9,6 @@
 The list of files is read line by line, because it may have millions of lines.
 """
 
-import hashlib
 import json
 import re
 from collections.abc import Callable, Iterator
@@ -18,6 +17,8 @@ from pathlib import Path
 from typing import NamedTuple, Self
 
 from django.core.management.base import CommandError
+
+from common.storage.checksums import hash_file
 
 FORMAT = 1
 MANIFEST = "manifest.json"
@@ -157,8 +158,3 @@ def verify(backup: Path, manifest: Manifest, report_progress: Callable[[int], ob
         count += 1
     if required_names or count != manifest.files + 1:
         raise Damaged(backup / CHECKSUMS, "does not list all files")
-
-
-def hash_file(file: Path) -> str:
-    with file.open("rb") as stream:
-        return hashlib.file_digest(stream, "sha256").hexdigest()

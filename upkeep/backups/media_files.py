@@ -17,11 +17,12 @@ from django.conf import settings
 from django.core.management.base import CommandError
 
 from archives.files import FOLDER as ARCHIVES
+from common.storage.checksums import hash_file
 from media.files import FOLDER as FILES
 from media.models import State
 from messaging.pairing.storage import KEY as SITE_ID
 from upkeep.backups.databases import Database, Snapshot
-from upkeep.backups.manifest import MEDIA, Damaged, hash_file, is_safe, iter_entries
+from upkeep.backups.manifest import MEDIA, Damaged, is_safe, iter_entries
 from upkeep.backups.reporting import ProgressCallback, Report
 from upkeep.backups.writing import Writer
 

@@ -8,12 +8,13 @@ from pathlib import Path
 from django.conf import settings
 
 from archives.files import FOLDER as ARCHIVES
+from common.storage.checksums import hash_file
 from common.storage.uploads import FOLDER as UPLOADS
 from common.storage.uploads import storage_access
 from media import files
 from upkeep.backups import copying
 from upkeep.backups.databases import Commit
-from upkeep.backups.manifest import MEDIA, Damaged, Entry, hash_file, iter_entries
+from upkeep.backups.manifest import MEDIA, Damaged, Entry, iter_entries
 from upkeep.backups.media_files import iter_keys
 from upkeep.backups.reporting import ProgressCallback
 

@@ -6,8 +6,9 @@ from io import BytesIO
 from pathlib import Path
 from typing import IO
 
+from common.storage.checksums import hash_file
 from upkeep.backups import copying
-from upkeep.backups.manifest import CHECKSUMS, MANIFEST, Entry, Manifest, hash_file, iter_entries
+from upkeep.backups.manifest import CHECKSUMS, MANIFEST, Entry, Manifest, iter_entries
 
 
 class Writer:
