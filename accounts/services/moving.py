@@ -10,6 +10,7 @@ from accounts.models import Move, User
 from accounts.services.auth.sessions import CurrentSession, check_own_password, lock_session_owner
 from accounts.services.mailing import warn_owner
 from accounts.services.relations.moves import apply_slice
+from accounts.services.user_updates import save_and_announce
 from common.database.transactions import atomic
 from common.errors import Invalid, no_such
 from common.fediverse.ids import user_uri
@@ -21,7 +22,7 @@ from grpc_services.clients.federation import RemoteActor
 from grpc_services.permissions import act_for_remote
 from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox
-from messaging.events import UserMoved, UserUpdated
+from messaging.events import UserMoved
 
 REMOTE_PAUSE = timedelta(days=7)
 
@@ -36,7 +37,7 @@ def add_alias(*, user_id: int, alias_id: int) -> User:
         others = [alias for alias in user.aliases or [] if alias["uri"] != actor.uri]
         permissions.add_one_more_alias.check(num_aliases=len(others), limit=MAX_ALIASES)
         user.aliases = [*others, {"user_id": str(alias_id), "username": handle, "uri": actor.uri}]
-        _save(user, "aliases")
+        save_and_announce(user, "aliases")
     return user
 
 
@@ -46,7 +47,7 @@ def remove_alias(*, user_id: int, alias_id: int) -> None:
         others = [alias for alias in user.aliases or [] if alias["user_id"] != str(alias_id)]
         if others != (user.aliases or []):
             user.aliases = others
-            _save(user, "aliases")
+            save_and_announce(user, "aliases")
 
 
 def move_away(
@@ -128,14 +129,7 @@ def _begin(user: User, target_id: int, target_uri: str = "") -> None:
 def _set_notice(user: User, target_id: int | None) -> None:
     if user.moved_to_id != target_id:
         user.moved_to_id = target_id
-        _save(user, "moved_to_id")
-
-
-def _save(user: User, column: str) -> None:
-    user.save(update_fields=[column])
-    drop_after_commit("accounts", Change(users=[user.id]))
-    event = UserUpdated(id=user.id, username=user.public_name, display_name=user.name_for_display)
-    outbox.publish(event, service="accounts")
+        save_and_announce(user, "moved_to_id")
 
 
 def _get_actor(user_id: int) -> RemoteActor:

@@ -19,6 +19,7 @@ from accounts.services.relations.blocks import begin_block, end_block
 from accounts.services.relations.domain_blocks import save_domains
 from accounts.services.relations.follows import accept, end_follow, end_request, follow
 from accounts.services.relations.moves import apply_slice
+from accounts.services.user_updates import save_and_announce
 from accounts.services.users import delete_user, update_profile
 from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, lock, with_new_id
@@ -29,8 +30,6 @@ from grpc_services import permissions
 from grpc_services.clients.remote_people import RemoteProfile, make_placeholder
 from grpc_services.domain.constants import MAX_BIO_LENGTH
 from hydration.invalidate import Change, drop_after_commit
-from messaging import outbox
-from messaging.events import UserUpdated
 
 
 def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
@@ -67,10 +66,7 @@ def _update(user: User, columns: dict[str, object]) -> None:
         return
     for name, value in columns.items():
         setattr(user, name, value)
-    user.save(update_fields=columns)
-    drop_after_commit("accounts", Change(users=[user.id]))
-    event = UserUpdated(id=user.id, username=user.public_name, display_name=user.name_for_display)
-    outbox.publish(event, service="accounts")
+    save_and_announce(user, *columns)
 
 
 def set_avatar(*, user_id: int, media_id: int | None) -> None:

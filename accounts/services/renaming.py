@@ -17,14 +17,14 @@ from accounts.services.auth.sessions import (
     start_session,
 )
 from accounts.services.mailing import warn_owner
+from accounts.services.user_updates import announce_update
 from accounts.usernames import MAX_FORMER_NAMES
 from common.database.transactions import atomic
 from common.errors import Conflict, Invalid
 from common.ids import new_id
 from common.limits.periods import RENAMING_PAUSE
-from hydration.invalidate import Change, drop_after_commit
 from messaging import outbox
-from messaging.events import StaffActed, UserUpdated
+from messaging.events import StaffActed
 
 
 def change_username(
@@ -106,9 +106,7 @@ def _rename(user: User, username: str, *, by_staff: bool) -> None:
     # Invitations end when their creator loses the right to invite, and are found by the name.
     Invitation.objects.filter(created_by__iexact=former.username).update(created_by=username)
     warn_owner("renamed", user)
-    drop_after_commit("accounts", Change(users=[user.id]))
-    event = UserUpdated(id=user.id, username=username, display_name=user.name_for_display)
-    outbox.publish(event, service="accounts")
+    announce_update(user)
 
 
 def _taken_error() -> Conflict:

@@ -24,6 +24,7 @@ from accounts.services.auth.revocations import revoke
 from accounts.services.auth.sessions import check_own_password
 from accounts.services.profile_images import PROFILE_IMAGES, claim_profile_image
 from accounts.services.roles import require_other_administrator
+from accounts.services.user_updates import announce_update
 from common.database.transactions import alias, atomic, on_commit
 from common.errors import Invalid, NotFound
 from common.http.revocation import user_member
@@ -32,7 +33,7 @@ from common.privacy import require_privacy_enabled
 from grpc_services.domain.constants import POLICY_CHOICES
 from hydration.invalidate import Change, drop_after_commit, withhold_user
 from messaging import outbox, wakeup
-from messaging.events import UserDeleted, UserUpdated
+from messaging.events import UserDeleted
 
 
 def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Profile]) -> User:
@@ -85,13 +86,7 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
             User.objects.filter(id=user_id).update(**columns)
             for name, value in columns.items():
                 setattr(user, name, value)
-            drop_after_commit("accounts", Change(users=[user_id]))
-            outbox.publish(
-                UserUpdated(
-                    id=user.id, username=user.public_name, display_name=user.name_for_display
-                ),
-                service="accounts",
-            )
+            announce_update(user)
     return user
 
 
