@@ -75,12 +75,18 @@ def set_avatar(*, user_id: int, media_id: int | None) -> None:
 
 
 def set_relation(kind: str, *, user_id: int, target_id: int, is_undone: bool) -> None:
+    """Applies what the remote person `user_id` has done about the target.
+
+    With the kinds "follow" and "block", the person follows or blocks the target. With "follower",
+    the person accepts or removes the target as a follower, so that follow runs the other way.
+    """
     _require_remote(user_id)
-    if is_undone:
-        pair = (target_id, user_id) if kind == "follower" else (user_id, target_id)
-        _end_relation(kind, *pair)
+    if is_undone and kind == "follower":
+        _end_relation("follow", user_id=target_id, target_id=user_id)
+    elif is_undone:
+        _end_relation(kind, user_id=user_id, target_id=target_id)
     elif kind == "follower":
-        with_new_id(lambda id: _accept_follower(id, user_id, target_id), model=Follow)
+        with_new_id(lambda id: _accept_follower(id, user_id, follower_id=target_id), model=Follow)
     elif kind == "block":
         require_privacy_enabled()
         with_new_id(lambda id: _block(id, user_id, target_id), model=Block)
