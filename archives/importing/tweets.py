@@ -1,7 +1,7 @@
 """Imports tweets."""
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from typing import Any, NamedTuple
 
@@ -13,7 +13,12 @@ from common.text.storable import storable
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import imports
 from grpc_services.clients.accounts import User
-from grpc_services.clients.imports import MAX_CONTENT_LENGTH, ImportedTweet, KnownTweet
+from grpc_services.clients.imports import (
+    MAX_CONTENT_LENGTH,
+    ImportedTweet,
+    ImportResult,
+    KnownTweet,
+)
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.domain.constants import VISIBILITIES
 
@@ -38,6 +43,19 @@ class _Media(NamedTuple):
     is_ready: bool = True
 
 
+class _PlannedTweet(NamedTuple):
+    tweet: Tweet
+    is_new: bool
+    losses: Sequence[str]  # a reason for each part of the tweet that is left out
+
+
+@dataclass(slots=True)
+class _Plan:
+    tweets: list[_PlannedTweet] = field(default_factory=list)
+    posts: list[ImportedTweet] = field(default_factory=list)  # the tweets with their continuations
+    is_ready: bool = True  # false while a video is being encoded
+
+
 def apply(
     tweets: Sequence[Tweet],
     user: User,
@@ -46,13 +64,25 @@ def apply(
     *,
     skips_deleted: bool,
 ) -> None:
+    plan = _make_plan(tweets, user, visibility, outcome, skips_deleted=skips_deleted)
+    response = _send(plan, user.id)
+    _report(plan, response, outcome)
+
+
+def _make_plan(
+    tweets: Sequence[Tweet],
+    user: User,
+    visibility: str | None,
+    outcome: Outcome,
+    *,
+    skips_deleted: bool,
+) -> _Plan:
+    """Decides what to send, and uploads its media. Skipped tweets go straight into `outcome`."""
     keys = {key for tweet in tweets for key in (tweet.key, tweet.alias) if key}
     keys.update(key for tweet in tweets for key in attachments.list_continuation_keys(tweet))
     earlier_imports = imports.find_known(keys, user_id=user.id)
     were_any_removed = cache(partial(attachments.were_any_removed, user.id))
-    posts: list[ImportedTweet] = []
-    sent_tweets: list[tuple[Tweet, list[str]]] = []  # each tweet with its losses
-    is_ready = True
+    plan = _Plan()
     for tweet in tweets:
         existing = earlier_imports.tweets.get(tweet.key)
         to_repair = existing if existing and existing.is_repairable else None
@@ -68,34 +98,39 @@ def apply(
                 post = replace(post, visibility=to_repair.visibility)
             group_size = attachments.find_group_size(tweet, earlier_imports)
             media = _import_media(tweet, user.id, to_repair, were_any_removed, group_size)
-            is_ready &= media.is_ready
-            posts += _split_into_thread(_with_links(post, tweet, media), media.groups)
-            sent_tweets.append(
-                (tweet, [*tweet.losses, *media.losses, *attachments.list_truncations(tweet)])
-            )
+            plan.is_ready &= media.is_ready
+            plan.posts += _split_into_thread(_with_links(post, tweet, media), media.groups)
+            losses = [*tweet.losses, *media.losses, *attachments.list_truncations(tweet)]
+            plan.tweets.append(_PlannedTweet(tweet, is_new, losses))
         else:
             # The tweet was imported before. It is sent anyway, because the response says whether
             # the user has deleted it since.
-            posts.append(replace(post, content=post.content[:MAX_CONTENT_LENGTH]))
+            plan.posts.append(replace(post, content=post.content[:MAX_CONTENT_LENGTH]))
             lacks_media = tweet.attachments and existing and not existing.media_ids
-            sent_tweets.append((tweet, [_UNCHANGED_MESSAGE] if lacks_media else []))
-    if not is_ready:
-        raise TooMany("a video is being processed", retry_after=_VIDEO_POLL_SECONDS)
+            losses = [_UNCHANGED_MESSAGE] if lacks_media else []
+            plan.tweets.append(_PlannedTweet(tweet, is_new, losses))
+    return plan
 
-    response = imports.add_tweets(posts, user_id=user.id)
+
+def _send(plan: _Plan, user_id: int) -> ImportResult:
+    if not plan.is_ready:
+        raise TooMany("a video is being processed", retry_after=_VIDEO_POLL_SECONDS)
+    return imports.add_tweets(plan.posts, user_id=user_id)
+
+
+def _report(plan: _Plan, response: ImportResult, outcome: Outcome) -> None:
     reply_refusals = {
         key.partition("+")[0]: reason for key, reason in response.refusals.items() if "+" in key
     }
-    for tweet, losses in sent_tweets:
+    for tweet, is_new, losses in plan.tweets:
         outcome.add(tweet, response.refusals.get(tweet.key))
-        if tweet.key in reply_refusals and earlier_imports.keys.isdisjoint(
-            {tweet.key, tweet.alias}
-        ):
-            losses.append(f"its continuation is left out: {reply_refusals[tweet.key]}")
+        causes = list(losses)
+        if is_new and tweet.key in reply_refusals:
+            causes.append(f"its continuation is left out: {reply_refusals[tweet.key]}")
         had_link = tweet.quote_url and tweet.quote_url in tweet.text
         if tweet.key in response.unquoted and not had_link:
-            losses.append(_UNQUOTED_MESSAGE if tweet.quote_url else "the quoted tweet is left out")
-        for cause in losses:
+            causes.append(_UNQUOTED_MESSAGE if tweet.quote_url else "the quoted tweet is left out")
+        for cause in causes:
             outcome.report(tweet, cause)
 
 
