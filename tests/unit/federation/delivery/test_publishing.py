@@ -28,6 +28,7 @@ from messaging.codec import decode
 from messaging.models import OutboxEvent
 from tests.support.draining import drain
 from tests.support.features.federating import SITE_URL, account_of, share
+from tests.support.features.uploads import make_image
 from tests.support.samples.media import photo
 from tests.support.servers.peers import EVERYONE, Person, verify
 
@@ -63,6 +64,20 @@ def test_a_tweet_its_edit_and_its_deletion_arrive(fediverse, peer, as_alice, pos
     assert (update["type"], update["object"]["content"]) == ("Update", "<p>Rain</p>")
     assert update["object"]["updated"] > note["published"]
     assert (delete["type"], delete["object"]["id"]) == ("Delete", note["id"])
+
+
+def test_a_note_with_more_than_four_photos_links_to_them_all(fediverse, alice, peer, post):
+    ids = [
+        post("Outing", media_ids=[str(make_image(alice.id).id) for _ in range(n)]) for n in (4, 10)
+    ]
+    fediverse.run()
+
+    four, ten = (activity["object"] for activity in peer.take())
+
+    url = f"{SITE_URL}/t/{ids[1]}"
+    assert (len(four["attachment"]), four["content"]) == (4, "<p>Outing</p>")
+    assert len(ten["attachment"]) == 10
+    assert ten["content"] == f'<p>Outing</p><p>All 10 pictures: <a href="{url}">{url}</a></p>'
 
 
 @pytest.mark.core
