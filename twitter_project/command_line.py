@@ -12,7 +12,7 @@ from django.core.management import CommandError, execute_from_command_line, load
 from django.db import DatabaseError
 from environs import EnvError
 
-from common.errors import OUTAGES, ServiceError, one_line
+from common.errors import OUTAGES, ServiceError, Unavailable, one_line
 from twitter_project import env_file, folders
 from upkeep.program import INSTALLED_NAME, PROGRAM
 from upkeep.version import describe_version
@@ -26,7 +26,8 @@ _SITE_CREATING_COMMANDS = ("init", "restore")
 def run(arguments: Sequence[str]) -> None:
     """Runs a management command.
 
-    Ctrl-C, configuration errors and outages are reported in one line, without a traceback.
+    Ctrl-C, configuration errors, outages and the errors of services are reported in one line,
+    without a traceback.
     """
     if PROGRAM.startswith(INSTALLED_NAME) and "--version" in arguments:
         print(describe_version())  # noqa: T201 Django's --version prints Django's version
@@ -85,12 +86,14 @@ def _choose_settings(*, may_lack_file: bool = True) -> None:
 
 
 def _exit_on_server_error(error: Exception) -> None:
+    is_outage = isinstance(error, (Unavailable, *OUTAGES))
+    text = f"a server does not answer: {one_line(error)}" if is_outage else one_line(error)
     if not apps.ready:
-        sys.exit(f"a server does not answer: {one_line(error)}")
+        sys.exit(text)
     from upkeep.unmigrated import UNMIGRATED_MESSAGE, is_unmigrated  # needs the settings
 
     if is_unmigrated():
         sys.exit(UNMIGRATED_MESSAGE)
-    if isinstance(error, DatabaseError) and not isinstance(error, OUTAGES):
+    if isinstance(error, DatabaseError) and not is_outage:
         raise error
-    sys.exit(f"a server does not answer: {one_line(error)}")
+    sys.exit(text)

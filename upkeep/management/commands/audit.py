@@ -84,7 +84,9 @@ class Command(BaseCommand):
                 f"{deletion}, so it has stopped. {_MASS_DELETION_REMEDY}", returncode=EXIT_DAMAGED
             ) from None
         except (Unavailable, *OUTAGES, ProgrammingError) as error:
-            text = UNMIGRATED_MESSAGE if is_unmigrated() else f"a server is down: {one_line(error)}"
+            is_outage = not isinstance(error, ProgrammingError)
+            cause = "a server is down" if is_outage else "the database refuses a query"
+            text = UNMIGRATED_MESSAGE if is_unmigrated() else f"{cause}: {one_line(error)}"
             raise CommandError(text, returncode=EXIT_UNCERTAIN) from None
         self._conclude(repair=options["repair"])
 
