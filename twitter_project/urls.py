@@ -1,3 +1,9 @@
+"""Joins the routes of the services that this process runs.
+
+A route of the API is declared on its function in `<app>/operations`. To find it, search for its
+method and path, such as "POST /tweet". docs/architecture.md lists the main ones.
+"""
+
 from importlib import import_module
 from typing import Any
 
