@@ -34,17 +34,14 @@ def test_the_manual_shows_what_the_demo_prints_and_returns(served: Server) -> No
     assert example[2] in run(command).stdout
 
 
-def test_each_speed_in_the_readme_is_the_result_of_its_benchmark() -> None:
+def test_the_speed_in_the_readme_is_the_result_of_its_benchmark() -> None:
     section = README.partition("\n## Speed\n")[2].partition("\n## ")[0]
     results = (settings.BASE_DIR / "docs/performance.md").read_text()
-    measured = [
-        re.search(rf"(?m)^\| `{re.escape(name)}`[^|]+\| (\d\S* \w+)", results)[1]
-        for name in ("everyday.home", "everyday.memory", "million")
-    ]
+    measured = re.search(r"(?m)^\| `everyday\.home`[^|]+\| (\d\S* \w+)", results)[1]
 
     shown = re.findall(r"(?:[\d.]+ to )?[\d.]+ (?:ms|MB|s)\b", section)
 
-    assert shown == [figure.replace("\u2013", " to ") for figure in measured]
+    assert shown == [measured.replace("\u2013", " to ")]
 
 
 def test_the_api_guide_lists_every_route_with_its_need_for_a_token() -> None:
