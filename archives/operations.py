@@ -38,7 +38,7 @@ def _is_unfinished(response: Json) -> bool:
 
 
 @operation(
-    f"POST {serializers.EXPORT_PATH}",
+    "POST /users/me/export",
     rate="login",
     headers=[_IDEMPOTENCY_HEADER],
     body=serializers.ExportBody,

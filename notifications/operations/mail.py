@@ -8,19 +8,18 @@ from notifications.serializers import MailAnswer, MailBody, UnsubscribeBody
 from notifications.services import mail_settings
 from operations.declaring import NoToken, SignedIn, operation
 
-_PATH = "/users/me/notifications/mail"
 _CHOICES = {"mentions": True, "messages": True}
 _EXAMPLE = {**_CHOICES, "refusal": None}
 
 
-@operation(f"GET {_PATH}", response=MailAnswer, response_example=_EXAMPLE)
+@operation("GET /users/me/notifications/mail", response=MailAnswer, response_example=_EXAMPLE)
 def get_mail_setting(caller: SignedIn) -> Json:
     """Get my choice of mail about unread notifications."""
     return _serialize(caller.viewer_id)
 
 
 @operation(
-    f"PUT {_PATH}",
+    "PUT /users/me/notifications/mail",
     body=MailBody,
     response=MailAnswer,
     request_example=_CHOICES,

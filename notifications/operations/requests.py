@@ -13,7 +13,6 @@ from notifications.models import RULES, Policy, Verdict
 from operations import responses
 from operations.declaring import SignedIn, operation
 
-_PATH = "/users/me/notifications"
 _POLICY_EXAMPLE = {
     "policy": dict.fromkeys(RULES, "show") | {"new_accounts": "hold"},
     "waiting": {"requests": 1, "notifications": 2},
@@ -29,7 +28,7 @@ _REQUEST_EXAMPLE = {
 
 
 @operation(
-    f"GET {_PATH}/policy",
+    "GET /users/me/notifications/policy",
     id="get_notification_policy",
     scope="read",
     response=serializers.NotificationPolicyAnswer,
@@ -41,7 +40,7 @@ def get_policy(caller: SignedIn) -> Json:
 
 
 @operation(
-    f"PATCH {_PATH}/policy",
+    "PATCH /users/me/notifications/policy",
     id="change_notification_policy",
     scope="write",
     body=serializers.NotificationPolicyBody,
@@ -60,7 +59,7 @@ def change_policy(caller: SignedIn, /, **verdicts: Verdict | None) -> Json:
 
 
 @operation(
-    f"GET {_PATH}/requests",
+    "GET /users/me/notifications/requests",
     id="list_notification_requests",
     scope="read",
     query=BoundedQuery,
@@ -84,7 +83,7 @@ def list_requests(
 
 
 @operation(
-    f"GET {_PATH}/requests/{{request_id}}",
+    "GET /users/me/notifications/requests/{request_id}",
     id="get_notification_request",
     scope="read",
     response=serializers.NotificationRequestAnswer,
@@ -100,7 +99,7 @@ def get_request(caller: SignedIn, request_id: str) -> Json:
 
 
 @operation(
-    f"POST {_PATH}/requests/accept",
+    "POST /users/me/notifications/requests/accept",
     id="accept_notification_requests",
     scope="write",
     body=serializers.NotificationRequestsBody,
@@ -117,7 +116,7 @@ def accept_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
 
 
 @operation(
-    f"POST {_PATH}/requests/dismiss",
+    "POST /users/me/notifications/requests/dismiss",
     id="dismiss_notification_requests",
     scope="write",
     body=serializers.NotificationRequestsBody,
@@ -135,7 +134,7 @@ def dismiss_requests(caller: SignedIn, ids: Sequence[str]) -> Json:
 
 
 @operation(
-    f"POST {_PATH}/requests/dismiss-all",
+    "POST /users/me/notifications/requests/dismiss-all",
     id="dismiss_all_notification_requests",
     scope="write",
     body=serializers.AllNotificationRequestsBody,

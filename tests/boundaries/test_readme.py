@@ -58,6 +58,23 @@ def test_the_api_guide_lists_every_route_with_its_need_for_a_token() -> None:
     assert listed == described | outside_the_schema
 
 
+def test_a_search_for_its_method_and_path_finds_each_operation() -> None:
+    """docs/architecture.md promises this, so a route must not be put together from parts."""
+    root = settings.BASE_DIR
+    files = [*root.glob("*/operations.py"), *root.glob("*/operations/**/*.py")]
+    source = "".join(file.read_text() for file in files)
+    routes = {
+        f"{method.upper()} {path}"
+        for path, operations in Client().get("/schema").json()["paths"].items()
+        for method in operations
+    }
+
+    missing = {route for route in routes if f'"{route}"' not in source}
+
+    plain_views = {"GET /health", "GET /ready", "GET /live/events", "GET /users/me/export"}
+    assert missing == plain_views
+
+
 def need_for_a_token(security: list[dict[str, list[str]]]) -> str:
     """In OpenAPI, an empty requirement allows a request without credentials."""
     if not any(security):

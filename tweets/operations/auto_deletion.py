@@ -14,7 +14,6 @@ from tweets.selectors.auto_deletion import preview
 from tweets.serializers import auto_deletion as serializers
 from tweets.services import auto_deletion
 
-_PATH = "/users/me/auto-deletion"
 _EXAMPLE = {
     "auto_deletion": {
         **AutoDeletion(after_days=90).choices,
@@ -23,7 +22,11 @@ _EXAMPLE = {
 }
 
 
-@operation(f"GET {_PATH}", response=serializers.AutoDeletionAnswer, response_example=_EXAMPLE)
+@operation(
+    "GET /users/me/auto-deletion",
+    response=serializers.AutoDeletionAnswer,
+    response_example=_EXAMPLE,
+)
 def get_auto_deletion(caller: SignedIn) -> Json:
     """Get my rule for deleting old tweets."""
     return _serialize(find_row(AutoDeletion, caller.viewer_id))
@@ -39,7 +42,7 @@ def get_deletion_start(caller: SignedIn) -> Json:
 
 
 @operation(
-    f"PUT {_PATH}",
+    "PUT /users/me/auto-deletion",
     rate="login",
     body=serializers.AutoDeletionBody,
     response=serializers.AutoDeletionAnswer,
@@ -60,14 +63,14 @@ def set_auto_deletion(caller: SignedIn, /, password: str | None = None, **choice
     return _serialize(auto_deletion.set_rule(user_id=user_id, **choices))
 
 
-@operation(f"DELETE {_PATH}")
+@operation("DELETE /users/me/auto-deletion")
 def end_auto_deletion(caller: SignedIn) -> None:
     """Stop deleting my old tweets."""
     auto_deletion.remove_rule(caller.viewer_id)
 
 
 @operation(
-    f"GET {_PATH}/preview",
+    "GET /users/me/auto-deletion/preview",
     rate="search",
     query=serializers.DeletionPreviewQuery,
     response=serializers.DeletionPreviewAnswer,
