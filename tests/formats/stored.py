@@ -32,7 +32,7 @@ RELEASES = {
 # release's archives exist.
 NUM_RELEASED_MIGRATIONS = 138
 # The scripts in `test_side_by_side*.py` are written for this version's code.
-SIDE_BY_SIDE_VERSION = "0.5.0"
+SIDE_BY_SIDE_VERSION = "0.6.0"
 
 LAST_RELEASE = list(RELEASES.values())[-1]
 # The last released commit of each format that has archives.

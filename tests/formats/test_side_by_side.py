@@ -90,7 +90,7 @@ def test_the_last_release_changes_messages_and_adds_no_reader(
     alice: User, bob: User, carol: User, empty_redis: None, tmp_path: Path
 ) -> None:
     _, reader, _ = people = [Person(alice), Person(bob), Person(carol)]
-    message, _, code = write_messages(*people)
+    message, _, code = write_messages(*people, drafts_module="tweets.services.drafts.saving")
 
     ends = run_released(tmp_path, code)
 

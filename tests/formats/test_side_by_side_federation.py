@@ -23,8 +23,8 @@ pytestmark = [
 
 # Sends the waiting deliveries. The client can connect only to the peer.
 _SENDING = """
-from common.outgoing import Client
-from federation.services.sender import Sender
+from common.outgoing.client import Client
+from federation.services.delivery.sender import Sender
 
 sender = Sender(Client(may_connect=lambda *address: address == {address}))
 while sender.step():
