@@ -15,6 +15,8 @@ from typing import Any
 import httpx
 from django.conf import settings
 
+from accounts.auth import tokens
+from accounts.models import User
 from deploy.local import ports
 from deploy.local.probes import responds
 from deploy.local.processes import Process
@@ -62,6 +64,11 @@ def serve_released(folder: Path, **variables: str) -> Iterator[httpx.Client]:
     finally:
         process.kill()
         process.wait()
+
+
+def authorize(released: httpx.Client, user: User) -> None:
+    """Lets the client send its next requests as the user."""
+    released.headers["Authorization"] = f"Bearer {tokens.issue(user).token}"
 
 
 def _install(commit: str, folder: Path, variables: dict[str, str]) -> list[str]:

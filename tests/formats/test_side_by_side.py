@@ -2,20 +2,18 @@
 
 from pathlib import Path
 
-import httpx
 import pytest
 from django.core.management import call_command
 from pytest_django import Settings
 from rest_framework.test import APIClient
 
-from accounts.auth import tokens
 from accounts.models import User
 from media.models import Media
 from media.services import claims
 from notifications.expected import Key
 from notifications.services import refresh
 from tests.formats.changing_messages import write_messages
-from tests.formats.released_code import run_released, serve_released
+from tests.formats.released_code import authorize, run_released, serve_released
 from tests.support.factories import PASSWORD
 from tests.support.features.messages import ids_of, readers
 from tests.support.features.timelines import Person
@@ -163,10 +161,6 @@ def test_the_last_release_writes_notifications_and_leaves_held_ones_alone(
     old, held = app.get("notifications")
     assert (old["account"]["acct"], held["account"]["acct"]) == ("bob", "carol")
     assert int(held["id"]) < int(old["id"]) < 2**53
-
-
-def authorize(released: httpx.Client, user: User) -> None:
-    released.headers["Authorization"] = f"Bearer {tokens.issue(user).token}"
 
 
 def test_each_version_obeys_the_reply_and_quote_limits_of_the_other(
