@@ -1,13 +1,13 @@
-"""Refuses new blocks, locked accounts and restricted tweets while `PRIVACY` is off.
-
-No upgrade needs the variable any more. It keeps working because it is released.
-"""
+"""Refuses new blocks, locked accounts and restricted tweets while `PRIVACY` is off."""
 
 from django.conf import settings
 
-from common.errors import Unavailable
+from common.errors import TurnedOff
 
 
 def require_privacy_enabled() -> None:
     if not settings.PRIVACY:
-        raise Unavailable("the system is being upgraded: try again later")
+        raise TurnedOff(
+            "the site's operator has turned off blocking, locking an account, "
+            "and tweets that are not public"
+        )

@@ -19,7 +19,7 @@ OAUTH_PASSWORD_GRANT: bool = env.bool("OAUTH_PASSWORD_GRANT", False)
 
 # False refuses blocks, locked accounts and restricted tweets: see common/privacy.py.
 PRIVACY: bool = env.bool("PRIVACY", True)
-# False refuses new second factors. No upgrade needs it any more, but the variable is released.
+# False refuses new second factors. Existing factors are still required.
 SECOND_FACTOR: bool = env.bool("SECOND_FACTOR", True)
 
 # A session ends after this many days without a visit. Never lower the maximum: it is also how long

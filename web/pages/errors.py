@@ -6,7 +6,15 @@ from urllib.parse import quote
 from django.http import HttpResponse, HttpResponseRedirect
 from django.utils.text import capfirst
 
-from common.errors import OUTAGES, NotFound, ServiceError, TooMany, Unauthenticated, Unavailable
+from common.errors import (
+    OUTAGES,
+    NotFound,
+    ServiceError,
+    TooMany,
+    TurnedOff,
+    Unauthenticated,
+    Unavailable,
+)
 from common.http.exceptions import STATUS
 from common.http.multipart import MULTIPART
 from web.pages.field_errors import base_name, describe_problem
@@ -43,6 +51,8 @@ def render_error(request: Request, error: ServiceError) -> HttpResponse:
             response["X-Field"] = base_name(next(iter(error.fields)))
         if isinstance(error, TooMany):
             response["Retry-After"] = error.retry_after
+        if isinstance(error, TurnedOff):  # a script must not take this 503 for an outage
+            response["X-Turned-Off"] = "yes"
         return response
     heading, text = _ERROR_TEXTS.get(type(error), ("That did not work", first_message(error)))
     can_retry = request.form_path and request.method == "POST" and status in RETRYABLE_STATUSES

@@ -25,7 +25,7 @@ from accounts.services.auth.sessions import (
 from accounts.services.mailing import warn_owner
 from accounts.services.roles import require_other_administrator
 from common.database.transactions import atomic, lock, with_new_id
-from common.errors import Conflict, Invalid, Unavailable, no_such
+from common.errors import Conflict, Invalid, TurnedOff, no_such
 from common.limits.counts import MAX_PASSKEYS
 
 _DEVICE_NAME = "authenticator"
@@ -185,7 +185,7 @@ def _changing(current: CurrentSession) -> Iterator[User]:
 @contextmanager
 def _adding(current: CurrentSession) -> Iterator[User]:
     if not settings.SECOND_FACTOR:
-        raise Unavailable("the system is being upgraded: try again later")
+        raise TurnedOff("the site's operator has turned off adding second factors")
     with _changing(current) as user:
         permissions.add_factor.check(
             has_factor=selectors.has_factor(user),

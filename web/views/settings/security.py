@@ -51,7 +51,7 @@ def overview(request: Request) -> HttpResponse:
         factors=accounts.get_factors(),
         passkey_host=find_passkey_host(request),
         identity=get_identity(),
-        is_upgrading=not settings.SECOND_FACTOR,
+        is_adding_off=not settings.SECOND_FACTOR,
     )
 
 
