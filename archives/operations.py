@@ -84,7 +84,7 @@ def send_export(request: HttpRequest) -> HttpResponseBase:
     response=serializers.JobAnswer,
     is_unfinished=_is_unfinished,
     extra_seconds=_MOVE_SECONDS,
-    # The gateways of 0.5.0 call the gRPC method that is named after this argument.
+    # The gRPC method that is named after this argument is released, so it stays.
     essential="deleted_tweets",
     errors=[409],
     request_example={"file": "(the bytes of following_accounts.csv)"},

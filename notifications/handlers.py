@@ -345,7 +345,7 @@ WORKER = Worker(
     batch=BATCH_SIZE,
     sorts_by_type=True,
 )
-# This queue is separate, because a worker of 0.5.0 would turn its events into dead letters.
+# This queue stays separate, because the last release uses it, and events may wait in it.
 BROADCASTS = Worker(
     queue="broadcasts", handlers={"broadcast.sliced": notify_of_broadcasts}, batch=1
 )

@@ -167,7 +167,7 @@ class Poll(TypedDict):
     ended: bool
     multiple: bool
     hide_totals: bool
-    shows_voters: NotRequired[bool]  # a server of release 0.5.0 omits it
+    shows_voters: bool
     round: int
     choices: list[int]
 

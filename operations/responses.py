@@ -140,7 +140,7 @@ class ThreadPage(Page):
 class ContextResponse(TypedDict):
     ancestors: list[Tweet]
     descendants: list[Tweet]
-    is_remote: NotRequired[bool]  # version 0.5.0 lacks it
+    is_remote: bool
 
 
 class VersionPage(Page):

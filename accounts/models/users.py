@@ -105,7 +105,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     # Null until the user has decided on sharing, then `NOT_SHARING` or the id at which sharing
     # began. Read it through `has_decided_on_sharing`, `is_sharing` and `sharing_start_id`.
     federates_from = models.BigIntegerField(null=True, blank=True)
-    # Only processes of version 0.5.0 use this column, and they may run beside this code.
+    # Unused. The column stays, because the last release selects it, and a rollback needs it.
     has_never_shared = models.BooleanField(default=False, db_default=False)
     # The remote accounts that may move their followers here: a list of `{"user_id", "username",
     # "uri"}`. These are copies, because servers still check an alias after its account is deleted.

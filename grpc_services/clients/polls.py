@@ -24,8 +24,8 @@ class Poll:
     num_voters: int = 0
     multiple: bool = False  # a voter may choose several options
     hide_totals: bool = False  # until the poll ends
-    # Readers see who chose what, and votes can change. It is set only when the poll starts. Release
-    # 0.5.0 drops it whenever it writes the poll, which then is secret for good.
+    # Readers see who chose what, and votes can change. It is set only when the poll starts. After a
+    # rollback, 0.5.0 drops it whenever it writes the poll, which then is secret for good.
     shows_voters: bool = False
     ended: bool = False
     round: int = 0  # grows with each reset; votes of earlier rounds do not count

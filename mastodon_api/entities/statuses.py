@@ -204,7 +204,7 @@ def serialize_poll(tweet: Tweet, viewer_id: str | None) -> Poll:
     if viewer_id is not None:
         entity["own_votes"] = poll["choices"]
         # Apps offer a vote unless `voted` is true, and the author of a secret poll has none.
-        is_barred = tweet["user_id"] == viewer_id and not poll.get("shows_voters")
+        is_barred = tweet["user_id"] == viewer_id and not poll["shows_voters"]
         entity["voted"] = bool(poll["choices"]) or is_barred
     return entity
 
@@ -263,7 +263,7 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
 def _render_content(tweet: Tweet, url: str, site: str) -> str:
     """Renders the text. A link to the tweet's page follows it for each thing that apps omit."""
     content = html.render_content(tweet["content"], tweet["entities"], site)
-    if tweet["poll"] and tweet["poll"].get("shows_voters"):
+    if tweet["poll"] and tweet["poll"]["shows_voters"]:
         content += html.render_labelled_link("Others see your vote", url)
     # A post from another site that runs this software has the line in its text already.
     if f"All {len(tweet['media'])} pictures:" not in tweet["content"]:

@@ -69,7 +69,7 @@ def get_source(call: Call, id: str) -> StatusSource:
 @endpoint("GET /api/v1/statuses/<status:id>/context", scope="read:statuses")
 def get_context(call: Call, id: str) -> Context:
     thread = tweets.get_context(id)
-    if settings.FEDERATES and call.viewer_id and thread.get("is_remote"):
+    if settings.FEDERATES and call.viewer_id and thread["is_remote"]:
         federation.request_fill(id, is_post=True)
     statuses, num_ancestors = (
         serialize_tweets(call, thread["ancestors"] + thread["descendants"]),

@@ -73,7 +73,6 @@ class PollBody(StrictSerializer):
     )
     multiple = FlagField(required=False, help_text="a voter may choose several options")
     hide_totals = FlagField(required=False, help_text="nobody sees results before the end")
-    # Release 0.5.0 refuses an unknown field in here, so it never posts such a poll as a secret one.
     shows_voters = FlagField(
         required=False,
         help_text="readers see who chose what, and votes can change; no edit changes this",

@@ -18,7 +18,7 @@ def read_poll(form: Mapping[str, Any]) -> Json | None:
     if not options:
         return None
     poll: Json = {"options": options} | {name: bool(form.get(f"poll_{name}")) for name in _FLAGS}
-    if form.get("poll_shows_voters"):  # never sent as false, because an older server refuses it
+    if form.get("poll_shows_voters"):
         poll["shows_voters"] = True
     if seconds := form.get("poll_expires_in"):
         poll["expires_in"] = int(seconds) if seconds.isdecimal() and len(seconds) < 10 else seconds
@@ -42,7 +42,7 @@ def editable_poll(tweet: Tweet) -> Json | None:
         return None
     options = [option["text"] for option in poll["options"]]
     fields: Json = {"options": options} | {name: poll[name] for name in _FLAGS}
-    return fields | {"shows_voters": True} if poll.get("shows_voters") else fields
+    return fields | {"shows_voters": True} if poll["shows_voters"] else fields
 
 
 def count_lost_voters(tweet: Tweet, new_poll: Json | None, *, is_new_question: bool) -> int:

@@ -58,7 +58,7 @@ def describe_profile(profile: LocalProfile) -> Fetched:
 
 
 def read_row(row: Unverified) -> Fetched | None:
-    """Returns None unless the request is a GET. Version 0.5.0 stores only the user."""
+    """Returns None unless the request is a GET. A row of version 0.5.0 has only the user."""
     if not row.fetched_user_id:
         return None
     fetched = Fetched(**row.fetched) if row.fetched else Fetched(row.fetched_user_id)

@@ -48,7 +48,7 @@ export async function keepAlive() {
   const settings = JSON.parse(localStorage.getItem(SETTINGS_KEY));
   if (!settings) return startWorker();
   if (!visitor) return;
-  // Version 0.5.0 stores and reads only the username.
+  // Settings that version 0.5.0 has stored have only the username.
   const isOwn = settings.visitorId ? settings.visitorId === visitorId : settings.visitor === visitor;
   if (!isOwn || Notification.permission !== "granted") return forget();
   remember(settings.key, settings.choices);
