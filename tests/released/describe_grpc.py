@@ -5,9 +5,10 @@ the generated modules. `make check` compares these with the `.proto` files.
 """
 
 import pkgutil
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from importlib import import_module
 from importlib.util import find_spec
+from typing import Any
 
 from django.conf import settings
 from google.protobuf.descriptor_pb2 import (
@@ -18,12 +19,18 @@ from google.protobuf.descriptor_pb2 import (
 )
 
 from grpc_services import generated
-from operations.declaring import operations_of
+from operations.declaring import Operation, operations_of
 
 Lines = Iterator[tuple[str, str]]
 
+# The three groups of the operations' methods: see docs/releasing.md#what-a-release-freezes.
+PERMANENT = "operation"
+TEMPORARY = "temporary operation"  # the described code may call it, so the next release serves it
+RETIRED = "retired operation"  # the described code does not call it, so the next may remove it
 
-def describe() -> dict[str, str]:
+
+def describe(released: Mapping[str, str]) -> dict[str, str]:
+    """Takes the last release's description, whose permanent methods stay permanent."""
     description: dict[str, str] = {}
     for module in pkgutil.iter_modules(generated.__path__, f"{generated.__name__}."):
         if module.name.endswith("_pb2"):
@@ -31,14 +38,23 @@ def describe() -> dict[str, str]:
             description.update(describe_file(FileDescriptorProto.FromString(serialized)))
     for service in settings.SERVICES:
         if find_spec(f"{service}.operations"):
-            description.update(_operations(service))
+            for operation in operations_of(service):
+                description.update(describe_operation(operation, released))
     return description
 
 
-def _operations(service: str) -> Lines:
-    for operation in operations_of(service):
-        for name in operation.remote_names:
-            yield f"{service}.{operation.kind}.{name}", "operation"
+def describe_operation(operation: Operation[Any, Any], released: Mapping[str, str]) -> Lines:
+    options = operation.options
+    former_names = [f"{operation.name}_with_{arg}" for arg in options.get("formerly_essential", ())]
+    for name in operation.remote_names:
+        method = f"{operation.service}.{operation.kind}.{name}"
+        has_route = name == operation.name and not options.get("internal")
+        if has_route or released.get(method) == PERMANENT:
+            yield method, PERMANENT
+        elif options.get("is_retired") or name in former_names:
+            yield method, RETIRED
+        else:
+            yield method, TEMPORARY
 
 
 def describe_file(file: FileDescriptorProto) -> Lines:

@@ -28,7 +28,9 @@ class Interface(NamedTuple):
 INTERFACES = {
     "http": Interface(describe_http.describe, compare_http.find_breaks),
     "mastodon": Interface(describe_mastodon.describe, compare_http.compare_operations),
-    "grpc": Interface(describe_grpc.describe, compare_grpc.find_breaks),
+    "grpc": Interface(
+        lambda: describe_grpc.describe(read_released("grpc")), compare_grpc.find_breaks
+    ),
     "commands": Interface(describe_commands.describe, compare_inputs.find_breaks),
     "variables": Interface(describe_variables.describe, compare_inputs.find_breaks),
 }

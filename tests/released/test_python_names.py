@@ -1,4 +1,7 @@
-"""The Python names that the docs of the releases told programs to use."""
+"""The Python names that the docs up to 0.6.0 told programs to use.
+
+These lists are closed. Every other Python name is internal, even if a recipe shows it.
+"""
 
 from inspect import signature
 from pkgutil import resolve_name
