@@ -16,6 +16,7 @@ from common.errors import Unauthenticated
 from grpc_services.people import acting
 from grpc_services.servers import GRPC_SERVICE_NAMES, Server
 from mastodon_api.sessions import forget_sessions
+from operations import remote
 from operations.declaring import Operation, operations_of
 from tests.support.channels import network, reset_channels
 from tests.support.factories import PASSWORD, UserFactory
@@ -200,4 +201,4 @@ def test_a_grpc_server_refuses_all_other_operations(without_viewer: bool) -> Non
         for operation in list_operations():
             if operation.name not in OPEN_OPERATIONS.split():
                 with pytest.raises(Unauthenticated):
-                    operation()
+                    remote.call(operation.service, operation.kind, operation.name, {})
