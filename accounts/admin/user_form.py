@@ -143,7 +143,9 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
     def collect_profile_changes(self) -> dict[str, Any]:
         """Returns the arguments of `services.update_profile`. The form must be valid."""
         cleaned = self.cleaned_data
-        changes = {name: cleaned[name] for name in PROFILE_TEXTS if name in self.changed_data}
+        changes: dict[str, Any] = {
+            name: cleaned[name] for name in PROFILE_TEXTS if name in self.changed_data
+        }
         if self._has_changed_custom_fields():
             custom_fields = (
                 ProfileField(cleaned[name], cleaned[value]) for name, value in CUSTOM_FIELD_ROWS

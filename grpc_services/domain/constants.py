@@ -10,8 +10,8 @@ from typing import Any, Final, Literal, get_args
 # Every username matches this pattern. The accounts service has the exact rule.
 USERNAME_PATTERN = r"[A-Za-z0-9_.-]{1,30}"
 MAX_LISTS = 50  # per user
-# The texts of a profile that its owner writes. The settings, the admin, reports, exports and
-# imports all take them from here.
+# The texts of a profile that its owner writes. The settings, the admin, reports and exports take
+# them from here. An import looks for them to tell the user that it has left the profile out.
 PROFILE_TEXTS: Final = ("display_name", "bio", "website", "location")
 MAX_DISPLAY_NAME_LENGTH, MAX_BIO_LENGTH = 50, 160
 MAX_REMOTE_BIO_LENGTH = 500

@@ -36,7 +36,8 @@ def test_each_job_is_listed_once(settings: Settings) -> None:
         setattr(settings, name, value)
     declared = [path for service in configured.ALL_SERVICES for path in find_declared(service)]
 
-    assert sorted(list_paths()) == sorted(declared)
+    assert set(list_paths()) == set(declared), "list each job in its service's jobs.py"
+    assert len(list_paths()) == len(declared)
 
 
 def test_the_workers_commands_run_each_of_their_jobs_once(settings: Settings) -> None:
