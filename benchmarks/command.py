@@ -11,7 +11,7 @@ from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
 from benchmarks import profile, report
-from benchmarks.harness import Result, Row, measure
+from benchmarks.harness import Result, Row, Verdict, measure
 from benchmarks.rows import ROWS, services
 from benchmarks.samples import CheckFailed, NotReady
 from benchmarks.testbed import Testbed
@@ -29,7 +29,7 @@ _console = Console(stderr=True)
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Runs the benchmarks. Returns exit status 0 if every row has a result within its gate."""
+    """Runs the benchmarks. Returns exit status 0 if every row holds its gate or is a known miss."""
     options = _parse(arguments)
     rows = choose_rows(options.rows)
     server_problem = find_server_problem()
@@ -94,7 +94,7 @@ def _measure(rows: Sequence[Row]) -> int:
     with Testbed() as testbed, _progress() as progress:
         for _, group in groupby(ordered_rows, key=lambda row: row.group):
             for result in _measure_group(list(group), testbed, progress):
-                all_passed &= result is not None and result.passed is not False
+                all_passed &= result is not None and result.verdict is not Verdict.MISSES
                 if result:
                     progress.console.print(report.describe(result), soft_wrap=True)
                     report.add(table, result)

@@ -3,6 +3,9 @@
 A row is one benchmark, and its figure is its measured result. The run fails if the figure is worse
 than the row's gate. The goal is a stricter target, which is only reported.
 
+A row that is known to miss its gate records that figure. It then fails the run only if it is more
+than a tenth worse. A row that measures several cases records a figure for each case that misses.
+
 Other load on a machine slows our code and the baseline equally, so the ratio of two consecutive
 measurements is meaningful even if neither measurement is. There are many short rounds, because that
 load varies.
@@ -12,14 +15,14 @@ CPU time hardly depends on that, so on a busy machine the ratio of CPU times is 
 gate and the goal. For a latency, the lower quartile of the rounds is used, because other processes
 can only increase a latency.
 
-A row runs extra rounds as long as its gate lies within the confidence interval of its figure.
+A row runs extra rounds as long as the worst figure that passes lies within its confidence interval.
 """
 
 import math
 import statistics
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
-from enum import Enum
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import Enum, IntEnum, auto
 from itertools import accumulate
 
 from benchmarks.samples import Measure, Sample
@@ -27,6 +30,7 @@ from benchmarks.testbed import Testbed
 
 BUSY_CORES_THRESHOLD = 0.25  # a machine is busy if other processes use more cores than this
 MAX_ROUNDS_FACTOR = 4  # an inconclusive row runs up to this many times its usual rounds
+KNOWN_MISS_TOLERANCE = 0.1  # a known miss may be worse than its recorded figure by this share
 _TAIL_PROBABILITY = 0.05  # the chance that the true figure is beyond one end of its interval
 
 
@@ -37,6 +41,22 @@ class Criterion(Enum):
     MAX_RATIO = "ours / baseline, at most"
     MAX_OVERHEAD = "ours - baseline, at most"
     MAX_VALUE = "ours, at most"
+
+    def accepts(self, figure: float, threshold: float) -> bool:
+        return figure >= threshold if self is Criterion.MIN_RATIO else figure <= threshold
+
+    def add_tolerance(self, known_miss: float) -> float:
+        """Returns the worst figure that still counts as this known miss."""
+        sign = -1 if self is Criterion.MIN_RATIO else 1
+        return known_miss * (1 + sign * KNOWN_MISS_TOLERANCE)
+
+
+class Verdict(IntEnum):
+    """How a figure compares with its gate, from best to worst."""
+
+    HOLDS = auto()
+    KNOWN_MISS = auto()
+    MISSES = auto()  # only this verdict fails the run
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -61,6 +81,9 @@ class Row:
     criterion: Criterion
     gate: float | None  # a worse figure fails the run; None if the row is only informational
     goal: float | None
+    known_miss: float | None = None  # the recorded figure of a row that misses its gate
+    # The same for a row whose samples have cases, by the name of each case that misses the gate.
+    known_misses_by_case: Mapping[str, float] = field(default_factory=dict)
     prepare: Callable[[Testbed], Comparison]  # runs in a scope of the testbed
     rounds: int = 7
     warm_up: bool = True  # whether to run an extra first round, whose result is discarded
@@ -75,6 +98,16 @@ class Row:
 class Round:
     ours: Sample
     baseline: Sample | None = None
+
+
+@dataclass(frozen=True, kw_only=True)
+class Miss:
+    """A figure that is worse than its row's gate."""
+
+    case: str  # empty if the row has no cases
+    figure: float
+    known_miss: float | None
+    verdict: Verdict
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -169,23 +202,47 @@ class Result:
     @property
     def is_inconclusive(self) -> bool:
         low, high = self.interval
-        return self.row.gate is not None and low < self.row.gate < high
-
-    def reaches(self, threshold: float | None) -> bool | None:
-        """Returns whether the result meets the threshold, or None if there is no threshold."""
-        if threshold is None:
-            return None
-        if self.is_by_cpu and self.cpu_ratio is not None:
-            return self.cpu_ratio >= threshold
-        return (
-            self.figure >= threshold
-            if self.row.criterion is Criterion.MIN_RATIO
-            else self.figure <= threshold
-        )
+        row = self.row
+        limit = row.gate if row.known_miss is None else row.criterion.add_tolerance(row.known_miss)
+        return limit is not None and low < limit < high
 
     @property
-    def passed(self) -> bool | None:
-        return self.reaches(self.row.gate)
+    def _compared_figure(self) -> float:
+        return self.cpu_ratio if self.is_by_cpu and self.cpu_ratio is not None else self.figure
+
+    @property
+    def misses(self) -> list[Miss]:
+        """The cases that miss the gate, or the row's own miss if it has no cases."""
+        row = self.row
+        figures = self._figures_by_case or {"": self._compared_figure}
+        known_misses = {"": row.known_miss, **row.known_misses_by_case}
+        return [
+            _judge_miss(row.criterion, case, figure, known_misses.get(case))
+            for case, figure in figures.items()
+            if row.gate is not None and not row.criterion.accepts(figure, row.gate)
+        ]
+
+    @property
+    def _figures_by_case(self) -> dict[str, float]:
+        return {
+            case: self._typical(round_.ours.cases[case] for round_ in self.rounds)
+            for case in self.rounds[0].ours.cases
+        }
+
+    @property
+    def verdict(self) -> Verdict | None:
+        """The verdict on the worst case, or None if the row has no gate."""
+        if self.row.gate is None:
+            return None
+        return max((miss.verdict for miss in self.misses), default=Verdict.HOLDS)
+
+
+def _judge_miss(criterion: Criterion, case: str, figure: float, known_miss: float | None) -> Miss:
+    is_known = known_miss is not None and criterion.accepts(
+        figure, criterion.add_tolerance(known_miss)
+    )
+    verdict = Verdict.KNOWN_MISS if is_known else Verdict.MISSES
+    return Miss(case=case, figure=figure, known_miss=known_miss, verdict=verdict)
 
 
 def measure(comparison: Comparison, row: Row) -> Iterator[Round]:

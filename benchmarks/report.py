@@ -2,12 +2,23 @@
 
 from rich.table import Table
 
-from benchmarks.harness import Criterion, Result, Row
+from benchmarks.harness import KNOWN_MISS_TOLERANCE, Criterion, Miss, Result, Row, Verdict
 
 _COLUMNS = (
     "row", "unit", "baseline", "ours", "ratio", "interval", "CPU µs: baseline", "ours", "ratio",
     "others", "gate", "goal", "held",
 )  # fmt: skip
+_CELLS_BY_VERDICT = {
+    Verdict.HOLDS: "[green]yes[/]",
+    Verdict.KNOWN_MISS: "[yellow]known miss[/]",
+    Verdict.MISSES: "[red]no[/]",
+    None: "",
+}
+_WORDS_BY_VERDICT = {
+    Verdict.HOLDS: "holds",
+    Verdict.KNOWN_MISS: "a known miss of",
+    Verdict.MISSES: "MISSES",
+}
 
 
 def table() -> Table:
@@ -37,12 +48,15 @@ def add(results_table: Table, result: Result) -> None:
         "" if result.other_cores is None else f"{result.other_cores:.1f}",
         _format_figure(row, row.gate),
         _format_figure(row, row.goal),
-        {True: "[green]yes[/]", False: "[red]no[/]", None: ""}[result.passed],
+        _CELLS_BY_VERDICT[result.verdict],
     )
 
 
 def describe(result: Result) -> str:
-    """Formats a result as one line, to print at once in case the run is interrupted later."""
+    """Formats a result as one line, to print at once in case the run is interrupted later.
+
+    Each case that misses the gate adds a line.
+    """
     row = result.row
     line = f"{row.name}: {format_number(result.ours)} {row.unit}"
     if result.is_by_cpu:
@@ -50,10 +64,23 @@ def describe(result: Result) -> str:
     elif row.criterion is not Criterion.MAX_VALUE:
         line += f", {_format_figure(row, result.figure)}"
         line += f" against a baseline of {format_number(result.baseline)}"
-    if result.passed is None:
+    if result.verdict is None:
         return line
-    verdict = "holds" if result.passed else "MISSES"
-    return f"{line}; {verdict} its gate of {_format_figure(row, row.gate)}"
+    line += f"; {_WORDS_BY_VERDICT[result.verdict]} its gate of {_format_figure(row, row.gate)}"
+    return line + "".join(_describe_miss(row, miss) for miss in result.misses)
+
+
+def _describe_miss(row: Row, miss: Miss) -> str:
+    text = ""
+    if miss.case:
+        label = "known miss" if miss.verdict is Verdict.KNOWN_MISS else "MISS"
+        text = f"\n  {label}: {miss.case}: {_format_figure(row, miss.figure)} {row.unit}"
+    if miss.known_miss is None:
+        return text
+    recorded = _format_figure(row, miss.known_miss)
+    if miss.verdict is Verdict.KNOWN_MISS:
+        return f"{text} (recorded: {recorded})"
+    return f"{text} (over {KNOWN_MISS_TOLERANCE:.0%} worse than the recorded {recorded})"
 
 
 def _format_figure(row: Row, value: float | None) -> str:

@@ -1,7 +1,7 @@
 """The outcome of a measurement: a sample, or the reason why there is none."""
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
 
 from deploy.local import conditions
 
@@ -30,6 +30,8 @@ class Sample:
 
     figure: float  # in the row's unit
     cost: Cost | None = None
+    # The figure of each case, by name, if `figure` is the worst of several cases.
+    cases: Mapping[str, float] = field(default_factory=dict)
 
 
 Measure = Callable[[], Sample]

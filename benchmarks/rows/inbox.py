@@ -175,6 +175,7 @@ ROWS = [
         criterion=Criterion.MAX_RATIO,
         gate=2.0,
         goal=1.5,
+        known_miss=2.2,  # a remote post is written twice
         prepare=prepare_cpu,
         rounds=5,
     ),

@@ -3,7 +3,7 @@ from typing import Any
 import pytest
 
 from benchmarks import report
-from benchmarks.harness import Comparison, Criterion, Result, Round, Row, measure
+from benchmarks.harness import Comparison, Criterion, Result, Round, Row, Verdict, measure
 from benchmarks.samples import CheckFailed, Cost, Sample
 
 
@@ -54,9 +54,9 @@ def test_the_ratio_is_the_median_of_the_rounds_ratios():
     ],
 )
 def test_a_figure_must_reach_the_gate(sense, gate, good, bad):
-    assert result(sense, good, gate=gate).passed is True
-    assert result(sense, bad, gate=gate).passed is False
-    assert result(sense, bad, gate=None).passed is None
+    assert result(sense, good, gate=gate).verdict is Verdict.HOLDS
+    assert result(sense, bad, gate=gate).verdict is Verdict.MISSES
+    assert result(sense, bad, gate=None).verdict is None
 
 
 def test_a_latency_is_the_lower_quartile_of_the_rounds():
@@ -67,15 +67,15 @@ def test_a_latency_is_the_lower_quartile_of_the_rounds():
 
 
 @pytest.mark.parametrize(
-    ("other_cores", "held", "shown"),
-    [(1.0, False, ["1.00", "0.40*"]), (0.1, True, ["1.00*", "0.40"])],
+    ("other_cores", "verdict", "shown"),
+    [(1.0, Verdict.MISSES, ["1.00", "0.40*"]), (0.1, Verdict.HOLDS, ["1.00*", "0.40"])],
 )
-def test_only_on_a_busy_machine_cpu_times_are_compared(other_cores, held, shown):
+def test_only_on_a_busy_machine_cpu_times_are_compared(other_cores, verdict, shown):
     measured, table = costed(200, 80, other_cores=other_cores), report.table()
 
     report.add(table, measured)
 
-    assert measured.passed is held
+    assert measured.verdict is verdict
     cells = [next(iter(column.cells)) for column in table.columns]
     assert [cells[4], cells[8]] == shown
 
