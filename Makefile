@@ -143,7 +143,7 @@ load: .venv/dev ## put a mixed load on a running server (HOST, USERS, SPAWN_RATE
 	@exec $(BIN)/python -m locust -f tests/locust-tests/locustfile.py --headless --only-summary \
 		--host $(HOST) --users $(USERS) --spawn-rate $(SPAWN_RATE) --run-time $(DURATION)
 
-bench: .venv/dev ## measure each part against its baseline on this machine (ONLY=fanout)
+bench: .venv/dev ## measure each part against its baseline on this machine (ONLY=main for the main rows, within 15 minutes; ONLY=fanout for one row)
 	@exec $(BIN)/python -m benchmarks $(ONLY)
 
 bench-peers: .venv/dev ## measure this system beside others (ONLY=home or stream)

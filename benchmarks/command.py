@@ -12,13 +12,14 @@ from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, T
 
 from benchmarks import profile, report
 from benchmarks.harness import Result, Row, Verdict, measure
-from benchmarks.rows import ROWS, services
+from benchmarks.rows import MAIN_ROW_NAMES, ROWS, services
 from benchmarks.samples import CheckFailed, NotReady
 from benchmarks.testbed import Testbed
 from common.errors import OUTAGES, Unavailable
 from deploy.local.processes import ProcessFailed
 from deploy.local.readiness import find_server_problem
 
+_MAIN = "main"
 _ROWS_BY_NAME = {row.name: row for row in ROWS}
 
 _SERVER_ERRORS = (Unavailable, *OUTAGES, AMQPError, HTTPError)
@@ -60,6 +61,8 @@ def main(arguments: Sequence[str]) -> int:
 
 def choose_rows(names: Sequence[str]) -> list[Row]:
     """Returns the named rows and groups, or all, in the order in which they must run."""
+    if _MAIN in names:
+        names = [*names, *MAIN_ROW_NAMES]
     return [row for row in ROWS if not names or row.name in names or row.group in names]
 
 
@@ -70,7 +73,11 @@ def _parse(arguments: Sequence[str]) -> argparse.Namespace:
         epilog="Rows: " + "; ".join(f"{row.name} ({row.quantity})" for row in ROWS),
     )
     parser.add_argument(
-        "rows", nargs="*", metavar="ROW", help="rows to measure, or `everyday` for that group (all)"
+        "rows",
+        nargs="*",
+        metavar="ROW",
+        help=f"rows to measure (all); `everyday` is that group, and `{_MAIN}` stands for "
+        + ", ".join(MAIN_ROW_NAMES),
     )
     parser.add_argument(
         "--profile",
@@ -78,10 +85,9 @@ def _parse(arguments: Sequence[str]) -> argparse.Namespace:
         help="draw a flame graph of this row's work instead",
     )
     options = parser.parse_args(arguments)
-    if unknown := set(options.rows) - {*_ROWS_BY_NAME, *(row.group for row in ROWS)}:
-        parser.error(
-            f"no such row: {', '.join(sorted(unknown))} (rows: {', '.join(_ROWS_BY_NAME)})"
-        )
+    if unknown := set(options.rows) - {_MAIN, *_ROWS_BY_NAME, *(row.group for row in ROWS)}:
+        choices = ", ".join([_MAIN, *_ROWS_BY_NAME])
+        parser.error(f"no such row: {', '.join(sorted(unknown))} (rows: {choices})")
     return options
 
 
@@ -99,7 +105,7 @@ def _measure(rows: Sequence[Row]) -> int:
                     progress.console.print(report.describe(result), soft_wrap=True)
                     report.add(table, result)
     # Use a fixed width if the output is not a terminal.
-    Console(width=None if sys.stdout.isatty() else 170).print(table)
+    Console(width=None if sys.stdout.isatty() else 180).print(table)
     return 0 if all_passed else 1
 
 
