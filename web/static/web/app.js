@@ -3,7 +3,7 @@ import { hasAutosave, startAutosaves } from "./autosave.js";
 import { startDialog } from "./dialog.js";
 import { startForms } from "./forms.js";
 import { startGalleries } from "./gallery.js";
-import { startKeys } from "./keys.js";
+import { startGrowing } from "./growing.js";
 import { startLive } from "./live.js";
 import { startMarks } from "./marks.js";
 import { startRestoring } from "./restore.js";
@@ -13,7 +13,7 @@ import { toast } from "./toast.js";
 
 const features = [
   startLogOutCleanup, startRestoring, startTimes, startMarks, startAutosaves, startDialog, startForms, startMenus,
-  startNavigation, startThreads, startGalleries, startOnDemand, startKeys, startLive, startPush,
+  startNavigation, startThreads, startGalleries, startGrowing, startOnDemand, startKeys, startLive, startPush,
 ];
 
 for (const start of features) {
@@ -37,6 +37,20 @@ function startOnDemand() {
   });
   document.addEventListener("change", ({ target }) => {
     if (target.closest("[data-purpose]")) import("./crop.js").then(({ changePicture }) => changePicture(target));
+  });
+}
+
+// Phones never need the shortcuts. Keys that are pressed while the module loads run in their order.
+function startKeys() {
+  let keys, moduleLoad;
+  const load = () => (moduleLoad ||= import("./keys.js").then((module) => (keys = module), () => {}));
+  if (location.hash === "#searching") document.querySelector("main input[type=search]")?.focus();
+  document.addEventListener("mousemove", load, { once: true });
+  document.addEventListener("keydown", (event) => {
+    if (event.target.matches("input, textarea, select") || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (keys) return keys.onKey(event);
+    if (event.key === "/") event.preventDefault(); // Firefox would open its own search
+    load().then(() => keys?.onKey(event));
   });
 }
 

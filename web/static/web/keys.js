@@ -1,7 +1,6 @@
 const PATHS_BY_KEY = { h: "/home", e: "/explore", n: "/notifications", m: "/messages", l: "/lists", d: "/drafts", b: "/bookmarks", s: "/settings" };
 const SELECTORS_BY_KEY = { l: ".like", b: ".bookmark", r: ".reply", o: ":is(.warning, .veil):not([open]) > summary, [data-view]" };
 const ITEM_SELECTOR = "main :is(article.tweet:not(.gone), .more-replies, .notice)";
-const SEARCH_HASH = "#searching";
 
 let awaitsPageKey = false;
 
@@ -30,7 +29,7 @@ function isInView(item) {
 function focusSearch() {
   const field = [...document.querySelectorAll("input[type=search]")].find((input) => input.offsetHeight);
   if (field) field.focus();
-  else location.assign(`/explore${SEARCH_HASH}`);
+  else location.assign("/explore#searching"); // app.js focuses the field there
 }
 
 function openReposts() {
@@ -67,12 +66,6 @@ function readKey({ key, code, shiftKey }) {
   return { Period: ".", Slash: shiftKey ? "?" : "/" }[code] || code.replace("Key", "").toLowerCase();
 }
 
-export function startKeys() {
-  if (location.hash === SEARCH_HASH) document.querySelector("main input[type=search]")?.focus();
-  document.addEventListener("keydown", (event) => {
-    const isTyping = event.target.matches("input, textarea, select, [contenteditable]");
-    if (isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (document.getElementById("dialog").open) return;
-    if (runShortcut(readKey(event))) event.preventDefault();
-  });
+export function onKey(event) {
+  if (!document.getElementById("dialog").open && runShortcut(readKey(event))) event.preventDefault();
 }
