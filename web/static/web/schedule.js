@@ -1,8 +1,8 @@
-// Shows scheduled times in the browser's time zone, and lets the user choose another zone.
+// Suggests a time in the browser's time zone, and lets the user choose another zone.
+import { localZone } from "./zones.js";
+
 const MINUTE_MS = 60 * 1000;
 
-const { timeZone: localZone } = new Intl.DateTimeFormat().resolvedOptions();
-const format = (date, timeZone) => date.toLocaleString(undefined, { dateStyle: "long", timeStyle: "short", timeZone });
 const normalize = (text) => text.normalize("NFD").replace(/\p{M}/gu, "").trim().toLowerCase();
 
 // Converts the suggested time to the browser's time zone.
@@ -28,24 +28,6 @@ function startCitySearch() {
   city.onkeydown = (event) => event.key === "Enter" && event.preventDefault();
 }
 
-// The server shows the zone that was chosen last, or UTC by default.
-function showZones() {
-  for (const element of document.querySelectorAll("[data-zone]")) {
-    const time = element.querySelector("time");
-    const date = new Date(time.dateTime);
-    const zone = element.dataset.zone === "UTC" ? localZone : element.dataset.zone;
-    const [zoneTime, localTime] = [format(date, zone), format(date, localZone)];
-    time.textContent = `${zoneTime} (${zone.replaceAll("_", " ")})`;
-    if (zoneTime !== localTime) element.append(Object.assign(document.createElement("small"), { textContent: `${localTime} on your clock` }));
-    delete element.dataset.zone;
-  }
-}
-
-function start() {
-  startCitySearch();
-  showZones();
-}
-
 suggestTime();
-start();
-document.addEventListener("htmx:load", start);
+startCitySearch();
+document.addEventListener("htmx:load", startCitySearch);
