@@ -1,8 +1,8 @@
 // Suggests users after "@", hashtags after "#" and emoji after ":" while the user types. The field keeps the focus.
-const MENTION_PATTERN = /(?<![\w@＠#＃/&!$%*\p{sc=Latin}])[@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.@-]{0,49}$/u;
-const HASHTAG_PATTERN = /(?<![\w@＠#＃/&\p{sc=Latin}])[#＃][\p{L}\p{N}_][\p{L}\p{N}\p{M}_]{0,99}$/u;
+const MENTION_PATTERN = /(?:^|[^\w@＠#＃/&!$%*\p{sc=Latin}])([@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.@-]{0,49})$/u;
+const HASHTAG_PATTERN = /(?:^|[^\w@＠#＃/&\p{sc=Latin}])([#＃][\p{L}\p{N}_][\p{L}\p{N}\p{M}_]{0,99})$/u;
 // This pattern does not match in a time, a URL or a smiley such as ":D" and ":-)".
-const EMOJI_PATTERN = /(?<![\w:/\p{sc=Latin}])[:：](?:[a-z][\w-]{1,49}|[+-]1|100)$/iu;
+const EMOJI_PATTERN = /(?:^|[^\w:/\p{sc=Latin}])([:：](?:[a-z][\w-]{1,49}|[+-]1|100))$/iu;
 const WORD_END_PATTERN = /[\p{L}\p{M}\p{N}]$/u;
 const IME_KEY_CODE = 229; // in Safari, only this code identifies the Enter that ends an IME composition
 const DEBOUNCE_MS = 150;
@@ -28,7 +28,7 @@ export function startCompleting(field, lastInput) {
   function wordAtCaret() {
     if (field.selectionStart !== field.selectionEnd) return undefined;
     const before = field.value.slice(0, field.selectionEnd);
-    return (MENTION_PATTERN.exec(before) || HASHTAG_PATTERN.exec(before) || EMOJI_PATTERN.exec(before))?.[0];
+    return (MENTION_PATTERN.exec(before) || HASHTAG_PATTERN.exec(before) || EMOJI_PATTERN.exec(before))?.[1];
   }
 
   const selectedOption = () => list.querySelector("[aria-selected=true]");
