@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from deploy.local.conditions import wait_until
 from tests.browser.steps import press
 from tests.support.visitors.browsing import PASSWORD
+from tests.support.visitors.composing import choose_audience
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.long]
 
@@ -52,9 +53,9 @@ def test_a_bell_rings_for_a_limited_tweet_whose_quote_is_detached(register, chec
     author.get_by_label("Who may reply").select_option("mentioned")
     expect(author.locator(".to-line")).to_be_hidden()  # the tweet is still public
     check_page(author, "composer")
-    author.locator("[name=visibility]").select_option("mentioned")
+    choose_audience(author, "Direct message")
     expect(author.get_by_label("Who may reply")).to_be_hidden()
-    author.locator("[name=visibility]").select_option(index=0)
+    choose_audience(author, "Everyone")
     press(author, "Post")
     expect(author.get_by_text("Only mentioned people can reply")).to_be_visible()
     id = author.locator("article.tweet").first.get_attribute("data-id")

@@ -9,6 +9,7 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.browser.test_uploading import AXE, UPLOADS, choose, press
 from tests.support.visitors.browsing import OpenBrowser
+from tests.support.visitors.composing import describe_picture
 from tests.support.visitors.intercepting import intercept
 from tests.support.visitors.uploading import noise
 
@@ -119,7 +120,7 @@ def test_a_draft_opens_at_the_part_that_was_left_unsaved(
     page.get_by_title("Content warning").click()
     page.locator("[name=content_warning]").fill("Spoiler")
     choose(page.locator("main .composer"), noise(64))
-    page.get_by_placeholder("Describe it").fill("Noise")
+    describe_picture(page, 1, "Noise")
     expect(page.locator("[name=media_id]")).not_to_have_value("")
     page.locator(".polling summary").click()
     page.get_by_label("Option 1", exact=True).fill("Yes")

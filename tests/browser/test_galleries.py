@@ -12,6 +12,7 @@ from tests.browser.test_viewer import post
 from tests.support.samples.form_files import is_all, stripes
 from tests.support.visitors.accessibility import examine
 from tests.support.visitors.browsing import OpenBrowser
+from tests.support.visitors.composing import describe_picture
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -22,7 +23,7 @@ LONG_ALTS = [colour.ljust(MAX_ALT_LENGTH, "\N{SAILBOAT}") for colour in COLOURS]
 
 def describe(form: Locator, alts: list[str]) -> None:
     for number, alt in enumerate(alts, 1):
-        form.get_by_label(f"Description of picture {number}", exact=True).fill(alt)
+        describe_picture(form, number, alt)
 
 
 def test_a_phone_posts_ten_photos_in_order_and_edits_their_descriptions(

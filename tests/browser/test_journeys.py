@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import Route, expect
 
 from tests.support.visitors.browsing import OpenBrowser
+from tests.support.visitors.composing import choose_audience
 from tests.support.visitors.intercepting import intercept
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -249,7 +250,7 @@ def test_a_draft_keeps_its_audience(open_browser: OpenBrowser) -> None:
     )
     page.keyboard.press("n")
     text.fill("For few")
-    audience.select_option("followers")
+    choose_audience(page.get_by_role("dialog"), "Followers")
     page.evaluate("() => { window.isBack = new Promise((done) => (onpopstate = () => done())) }")
     page.keyboard.press("Escape")
     page.evaluate("window.isBack")  # the step back would cancel the reload

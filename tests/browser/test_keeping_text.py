@@ -116,7 +116,9 @@ def test_an_edit_is_discarded_only_after_a_question(open_browser: OpenBrowser) -
 
     assert questions == ["Discard what you typed?"] * 4
     expect(text).to_have_value("New")
-    page.get_by_role("link", name="Cancel").click()
+    page.remove_listener("dialog", refuse)
+    page.on("dialog", lambda question: question.accept())
+    page.get_by_role("button", name="Close").click()
     expect(text).to_be_hidden()
 
 

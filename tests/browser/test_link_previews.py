@@ -11,6 +11,7 @@ from tests.support.servers.loopback_sites import Exchange, Site, respond
 from tests.support.servers.serving import FAST_SIGNUP_ENV, start
 from tests.support.visitors.accessibility import examine
 from tests.support.visitors.browsing import OpenBrowser
+from tests.support.visitors.composing import choose_audience
 from upkeep.seeding.drawings import landscape
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
@@ -105,9 +106,9 @@ def test_an_author_sees_and_declines_a_preview_before_posting(
         expect(form.get_by_label("No link preview")).to_be_hidden()
         text.fill(f"Only typed: {site.url}/typed")
         expect(button).to_be_visible()
-        form.get_by_label("Who can see it").select_option("followers")
+        choose_audience(form, "Followers")
         expect(button).to_be_hidden()
-        form.get_by_label("Who can see it").select_option("unlisted")
+        choose_audience(form, "Everyone, but not in searches")
 
         text.fill(f"Declined: {site.url}/page")
         button.click()

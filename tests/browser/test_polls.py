@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.support.visitors.browsing import OpenBrowser
+from tests.support.visitors.composing import choose_audience
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.long]
 
@@ -56,7 +57,10 @@ def test_a_date_is_found_with_names_and_a_changed_vote(
     if has_scripts:  # the autosave restores the fields
         page.reload()
     expect(form.get_by_label("Option 10")).to_be_visible()
-    form.locator("[name=visibility]").select_option("unlisted")  # other tests share the site
+    if has_scripts:  # the poll is unlisted, because other tests share the site
+        choose_audience(form, "Everyone, but not in searches")
+    else:
+        form.get_by_label("Who can see it").select_option("unlisted")
     form.get_by_role("button", name="Post", exact=True).click()
     poll = page.locator("div.poll")
     expect(poll).to_contain_text("Others see your vote", timeout=LIVE)

@@ -9,6 +9,7 @@ from tests.browser import test_federation
 from tests.support.servers.peers import Person
 from tests.support.visitors.accessibility import examine
 from tests.support.visitors.browsing import PASSWORD, OpenBrowser
+from tests.support.visitors.composing import choose_audience
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 address, emil = test_federation.address, test_federation.emil
@@ -42,7 +43,7 @@ def test_a_member_writes_to_another_server(
     page.locator("textarea").fill(f"@{emil.handle} hi")
     length = len(f"@{emil.handle.partition('@')[0]} hi")
     expect(page.locator(".counter")).to_have_text(str(280 - length))
-    page.locator("[name=visibility]").select_option("mentioned")
+    choose_audience(page, "Direct message")
     expect(page.locator(".recipient")).to_contain_text(emil.handle)
     expect(page.get_by_text("can read and keep")).to_be_visible()
     examine(alice, shots / "remote-to-line")

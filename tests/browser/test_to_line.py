@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.features.drafts import DRAFTS, body_of
 from tests.support.visitors.browsing import PASSWORD, OpenBrowser
+from tests.support.visitors.composing import choose_audience
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -28,7 +29,7 @@ def test_leading_names_become_the_to_line_and_stay_for_each_reply(
     send = page.get_by_role("button", name="Send", exact=True)
 
     text.fill(f"{' '.join(both)} tea?")
-    page.get_by_label("Who can see it").select_option(label="Direct message")
+    choose_audience(page, "Direct message")
     expect(names).to_have_text(both)
     expect(text).to_have_value("tea?")
     expect(page.locator(".counter")).to_have_text("1996")

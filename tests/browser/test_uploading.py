@@ -9,6 +9,7 @@ from playwright.sync_api import FilePayload, Locator, Page, expect
 from tests.support.samples.form_files import is_all, stripes
 from tests.support.samples.media import animated_gif
 from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.composing import describe_picture, open_picture
 from tests.support.visitors.intercepting import intercept
 
 pytestmark = pytest.mark.browser
@@ -35,6 +36,7 @@ def png(content: bytes) -> FilePayload:
 
 
 def choose(form: Locator, *contents: bytes) -> None:
+    form.locator("[name=content]").focus()  # unfolds a composer
     with form.page.expect_file_chooser() as chooser:
         form.get_by_role("button", name="Add pictures").click()
     chooser.value.set_files([png(content) for content in contents])
@@ -65,17 +67,18 @@ def allow_refusals(visitor: Visitor) -> None:
 def test_an_edit_adds_moves_and_removes_pictures(alice: Visitor) -> None:
     page, form = alice.page, alice.page.get_by_role("dialog")
     choose(page.locator("main .composer"), stripes("red"), stripes("black"))
-    page.get_by_label("Description of picture 1").fill("red")
+    describe_picture(page, 1, "red")
     tweet = alice.post("Stripes")
 
-    for button in ("Cancel", "Save"):  # a removal that was not saved leaves the picture
+    page.on("dialog", lambda question: question.accept())
+    for button in ("Close", "Save"):  # a removal that was not saved leaves the picture
         tweet.get_by_label("More").click()
         tweet.get_by_role("link", name="Edit").click()
         press(form, "Remove picture 2")
         choose(form, stripes("lime"))
-        form.get_by_label("Description of picture 2").fill("lime")
+        open_picture(form, 2).fill("lime")
         press(form, "Move picture 2 earlier")
-        form.get_by_text(button, exact=True).click()
+        press(form, button)
 
     expect(tweet.locator(".gallery img").first).to_have_attribute("alt", "lime")
     expect(tweet.locator(".gallery img").last).to_have_attribute("alt", "red")
@@ -89,7 +92,7 @@ def test_pictures_are_added_described_ordered_kept_and_posted(alice: Visitor) ->
     form.locator("[name=content]").evaluate(HAND_OVER, ["paste", list(stripes("blue"))])
     press(form, "Remove picture 2")
     for place, colour in enumerate(("red", "lime", "blue"), 1):
-        form.get_by_label(f"Description of picture {place}").fill(colour)
+        open_picture(form, place).fill(colour)
     form.get_by_label("Move picture 3 earlier").press("Enter")
     page.keyboard.press("Enter")
     form.get_by_label("Mark as sensitive").check()
@@ -184,6 +187,7 @@ def test_pictures_need_no_scripts(open_browser: OpenBrowser) -> None:
     alice = open_browser(java_script_enabled=False).register()
     page, file = alice.page, png(stripes("red", "lime", "blue"))
     page.goto("/home")
+    page.get_by_label("What is happening?").click()
     page.locator(".files summary").click()
     page.get_by_label("File 1", exact=True).set_input_files(file)
     page.get_by_label("Description of file 1", exact=True).fill("Three squares")
@@ -204,7 +208,6 @@ def test_pictures_need_no_scripts(open_browser: OpenBrowser) -> None:
 
 def test_a_refusal_uses_the_width_of_a_phone(alice: Visitor) -> None:
     alice.page.set_viewport_size({"width": 360, "height": 800})
-    alice.page.locator("main [name=content]").click()  # unfolds it
 
     choose(alice.page.locator("main .composer"), *[stripes("red")] * 11)
 

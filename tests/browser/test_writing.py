@@ -94,6 +94,7 @@ def test_sending_shows_before_the_answer(alice: Visitor) -> None:
     expect(alice.tweet("Guten Tag").locator("[lang=de]")).to_be_visible()
     expect(page.get_by_label("Language")).to_have_value("de")
     page.reload()
+    text.click()
     expect(page.get_by_label("Language")).to_be_visible()  # it is not the browser's language
 
 
@@ -102,7 +103,7 @@ def test_a_default_limit_is_in_view(open_browser: OpenBrowser, has_scripts: bool
     page = open_browser(java_script_enabled=has_scripts).register().page
     page.request.post("/settings/privacy", form={"reply_policy": "mentioned"})
 
-    page.goto("/home")
+    open_composer(page).click()
 
     menu = page.get_by_label("Who may reply")
     expect(menu).to_be_visible()
@@ -158,16 +159,20 @@ def test_emoji_are_completed_by_key_and_by_touch(open_browser: OpenBrowser) -> N
     expect(text).to_have_value("At 10:10 :D 👍 🎉 ")
 
 
-@pytest.mark.parametrize("has_scripts", [True, False])
-def test_a_phone_shows_one_line_until_the_composer_is_used(
-    open_browser: OpenBrowser, has_scripts: bool
+@pytest.mark.parametrize(("width", "has_scripts"), [(390, True), (390, False), (1280, True)])
+def test_the_composer_is_one_line_until_it_is_used(
+    open_browser: OpenBrowser, width: int, has_scripts: bool
 ) -> None:
-    page = open_browser(viewport=PHONE, java_script_enabled=has_scripts).register().page
+    page = (
+        open_browser(viewport=PHONE | {"width": width}, java_script_enabled=has_scripts)
+        .register()
+        .page
+    )
     text, form = open_composer(page), page.locator("main .composer")
     assert form.bounding_box()["height"] < 70
 
     text.click()
-    expect(form.get_by_label("Who can see it")).to_be_visible()
+    expect(form.locator(".choice:visible").first).to_contain_text("Everyone")
     text.fill("Hello")
     text.blur()
 

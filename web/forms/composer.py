@@ -22,6 +22,12 @@ _AUDIENCE_LABELS = {
     "followers": "Followers",
     "mentioned": "Direct message",
 }
+_AUDIENCE_EXPLANATIONS = {
+    "public": "Also in searches, in Explore and under its hashtags",
+    "unlisted": "On your profile, by its link, and for your followers",
+    "followers": "Only your followers, and the people you mention",
+    "mentioned": "Only the people you send it to",
+}
 FORM_FIELDS = (
     "content",
     "visibility",
@@ -38,6 +44,15 @@ class Audience(NamedTuple):
     name: str
     is_usual: bool  # whether it is the default option
     is_wider: bool  # whether it is wider than the audience of the restricted parent
+    visibility: str = ""  # the visibility that the option stands for, even if its value is empty
+
+    @property
+    def explanation(self) -> str:
+        return _AUDIENCE_EXPLANATIONS.get(self.visibility, "")
+
+    @property
+    def icon_name(self) -> str:
+        return {"": "eye", "mentioned": "envelope"}.get(self.visibility, self.visibility)
 
 
 # The options for a draft reply whose parent is gone, so that its default audience is unknown. The
@@ -45,7 +60,7 @@ class Audience(NamedTuple):
 _AUDIENCES_WITHOUT_DEFAULT = (
     Audience("", "Choose who can see it", is_usual=True, is_wider=False),
     *(
-        Audience(value, name, is_usual=False, is_wider=False)
+        Audience(value, name, is_usual=False, is_wider=False, visibility=value)
         for value, name in _AUDIENCE_LABELS.items()
     ),
 )
@@ -125,6 +140,7 @@ def _list_audiences(parent_visibility: str, widest: str, is_locked: bool) -> tup
             name=name,
             is_usual=value == default,
             is_wider=is_private and rank(value) < rank(parent_visibility),
+            visibility=value,
         )
         for value, name in _AUDIENCE_LABELS.items()
     )

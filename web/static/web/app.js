@@ -89,6 +89,7 @@ function startMenus() {
     if (event.key !== "Escape") return;
     const menu = document.querySelector("details.menu[open]");
     if (!menu) return;
+    event.preventDefault(); // a dialog around the menu stays open
     menu.open = false;
     menu.querySelector("summary").focus();
   });

@@ -3,13 +3,15 @@ import { readOwnAutosave, writeAutosave } from "./autosave.js";
 import { toast } from "./toast.js";
 import { decode, showProgress, tooLarge, Upload } from "./uploads.js";
 
-const PREVIEW_WIDTH = 480;
-const renderButton = (action, icon) => `<button type="button" class="plain" data-do="${action}"><i class="i ${icon}" aria-hidden="true"></i></button>`;
-const ROW_HTML = `<div class="thumb"><canvas aria-hidden="true"></canvas><img alt="" hidden><progress></progress></div>
+const PREVIEW_WIDTH = 640;
+const renderButton = (action, text, style = "quiet") => `<button type="button" class="button ${style}" data-do="${action}">${text}</button>`;
+const ROW_HTML = `<button type="button" class="thumb" data-do="open"><canvas aria-hidden="true"></canvas><img alt="" hidden>
+  <span class="undescribed">Describe</span><span class="described">Described</span></button><progress></progress>
   <input type="hidden" name="media_id">
   <textarea name="media_alt" rows="2" dir="auto" placeholder="Describe it for people who can't see it"></textarea>
-  <p role="status"></p><button type="button" class="button quiet" data-do="retry">Try again</button>
-  <div class="handles">${renderButton("up", "back")}${renderButton("down", "back")}${renderButton("remove", "close")}</div>`;
+  <p role="status"></p>${renderButton("retry", "Try again")}
+  <div class="handles"><b></b>${renderButton("up", "Earlier")}${renderButton("down", "Later")}${renderButton("close", "Done", "")}</div>
+  <button type="button" class="plain" data-do="remove"><i class="i close"></i></button>`;
 
 // Autosaves store the keys, so an upload continues when the dialog closes and reappears when it opens.
 const uploads = new Map();
@@ -113,12 +115,16 @@ function labelRows(form) {
   const rows = rowsOf(form);
   rows.forEach((row, index) => {
     const name = isVideoOrGif(uploads.get(row.dataset.key)) ? "the video" : `picture ${index + 1}`;
-    const [up, down, remove] = row.querySelectorAll(".plain");
+    const [open, , up, down, , remove] = row.querySelectorAll("button");
+    open.ariaLabel = `Describe ${name}`;
+    open.title = row.querySelector("textarea").value;
+    open.ariaExpanded = row.matches(".open");
     row.querySelector("textarea").ariaLabel = `Description of ${name}`;
     row.querySelector("progress").ariaLabel = `Upload of ${name}`;
-    up.title = up.ariaLabel = `Move ${name} earlier`;
-    down.title = down.ariaLabel = `Move ${name} later`;
+    up.ariaLabel = `Move ${name} earlier`;
+    down.ariaLabel = `Move ${name} later`;
     remove.title = remove.ariaLabel = `Remove ${name}`;
+    row.querySelector("b").textContent = rows.length > 1 ? `${index + 1} of ${rows.length}` : "";
     // `disabled` would lose the focus.
     up.ariaDisabled = index === 0;
     down.ariaDisabled = index === rows.length - 1;
@@ -130,6 +136,12 @@ function labelRows(form) {
 function runAction(form, row, action) {
   const upload = uploads.get(row.dataset.key);
   const [before, after] = [row.previousElementSibling, row.nextElementSibling];
+  if (action === "open" || action === "close") {
+    const opens = !row.matches(".open");
+    for (const other of rowsOf(form)) other.classList.toggle("open", opens && other === row);
+    row.querySelector(opens ? "textarea" : ".thumb").focus();
+    return labelRows(form);
+  }
   if (action === "up" && before) row.after(before);
   if (action === "down" && after) row.before(after);
   if (action === "retry") upload.send();

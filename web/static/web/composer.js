@@ -1,7 +1,9 @@
 import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
+import { showAudience, startAudience } from "./audience.js";
 import { closeDialog } from "./dialog.js";
 import { dropAutosave, hasAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
 import { startErrors } from "./composer_errors.js";
+import { growFields } from "./growing.js";
 import { askLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
 import { toast } from "./toast.js";
@@ -22,7 +24,9 @@ const fillRecipients = (form, html) => (form.querySelector(".names").innerHTML =
 // An autosave keeps its audience, recipients and warning, so a private text never becomes public.
 function restoreForm(form, key) {
   const textarea = form.elements.content;
-  const isFilled = textarea.value !== textarea.dataset.opening || uploadsOf(form).length;
+  // Only the default value is the server's. Firefox puts its own into the field after a reload.
+  const { value, defaultValue } = textarea;
+  const isFilled = defaultValue !== textarea.dataset.opening || uploadsOf(form).length;
   if (isFilled && !form.matches("[data-stored]")) return; // the server has filled in the form
   const autosave = readAutosave(key);
   if (!("content" in autosave)) return;
@@ -33,11 +37,14 @@ function restoreForm(form, key) {
     const isOffered = !field.options || [...field.options].some(({ value }) => value === autosave[name]);
     if (name in autosave && isOffered) field.value = autosave[name];
   }
+  // The user may have typed before this module ran.
+  if (value !== defaultValue && !autosave.content.startsWith(value)) textarea.value += `\n${value}`;
   if ("to" in autosave) fillRecipients(form, autosave.to);
   form.elements.sensitive.checked = Boolean(autosave.sensitive);
   if (form.elements.without_preview) form.elements.without_preview.checked = Boolean(autosave.without_preview);
   fillPoll(form, autosave.poll);
   restorePictures(form, autosave.pictures);
+  growFields(form);
 }
 
 function saveForm(form, key) {
@@ -106,6 +113,7 @@ function setLabel(form, label) {
   const button = form.querySelector("button:not([type])");
   button.dataset.label ||= button.textContent;
   button.textContent = label || (isMessage(form) && button.dataset.messageLabel) || button.dataset.label;
+  showAudience(form);
 }
 
 function setSending(form, isSending) {
@@ -142,7 +150,8 @@ function waitForUploads(form) {
     if (pendingUploads.some(({ state }) => state === "removed")) stop(CHANGED_MESSAGE);
     if (!pendingUploads.length || hasUploadIn("working")) return;
     stop();
-    form.requestSubmit(submitter);
+    if (submitter) submitter.click();
+    else window.htmx.trigger(form, "submit");
   });
 }
 
@@ -194,6 +203,7 @@ function clear(form) {
   setLabel(form);
   updateCounter(form);
   updateDirection(form);
+  growFields(form);
 }
 
 // The posted text may have begun in the page and continued in the dialog, or the other way round.
@@ -249,9 +259,9 @@ function prepare(form) {
   if (form.closest("dialog") && !form.elements.opened) form.dataset.autosave += DIALOG_SUFFIX;
   const key = form.dataset.autosave;
   if (form.elements.opened?.value === "new") import("./next_part.js").then(({ saveOnLeaving }) => saveOnLeaving(form));
-  // On a phone the form stays expanded, or the page would move under the next press.
+  // The form stays expanded, or the page would move under the next press.
   for (const name of ["focusin", "input", "uploads"]) form.addEventListener(name, () => form.classList.add("used"));
-  startTools(form);
+  startAudience(form);
   startErrors(form);
   startAttaching(form);
   form.dataset.names = readRecipients(form);
@@ -264,12 +274,13 @@ function prepare(form) {
   window.addEventListener("pageshow", ({ persisted }) => {
     if (!persisted || !form.isConnected || !isEmpty(form)) return;
     restoreForm(form, key);
+    setLabel(form);
     updateCounter(form);
   });
   form.addEventListener("input", () => saveForm(form, key));
   form.addEventListener("keydown", (event) => {
     const isTyping = event.target.matches("textarea, input");
-    if (isTyping && event.key === "Enter" && (event.ctrlKey || event.metaKey) && !isEmpty(form)) form.requestSubmit();
+    if (isTyping && event.key === "Enter" && (event.ctrlKey || event.metaKey) && !isEmpty(form)) window.htmx.trigger(form, "submit");
   });
   // htmx submits the button that has the focus, which may have moved while uploads finished.
   form.addEventListener("htmx:configRequest", ({ detail }) => {
@@ -315,6 +326,8 @@ function prepare(form) {
 function prepareAll(root) {
   for (const form of root.querySelectorAll("form:has(.counter):not([data-ready])")) {
     form.dataset.ready = "yes";
+    form.addEventListener("focusin", () => import("./keyboard.js").catch(() => {}), { once: true });
+    startTools(form);
     if (form.matches(".composer")) prepare(form);
     else for (const start of [startAttaching, startTypingAids, waitForUploads]) start(form);
   }

@@ -42,7 +42,10 @@ async function openDialog(url) {
   controller = new AbortController();
   const { signal } = controller;
   dialog.setAttribute("aria-busy", "true");
-  dialog.focus(); // otherwise a typed space would press the close button
+  // iOS opens its keyboard only for a field that gets the focus during the tap. This field also keeps early keys.
+  const isForText = /^\/compose|^\/@.*\/edit$/.test(new URL(url, location).pathname);
+  const earlyField = isForText && dialog.appendChild(Object.assign(document.createElement("input"), { className: "hidden", ariaLabel: "Loading" }));
+  (earlyField || dialog).focus(); // otherwise a typed space would press the close button
 
   const composer = import("./composer.js").catch(() => {}); // pages without a composer don't load it
   const forms = import("./dialog_forms.js").catch(() => {});
@@ -50,21 +53,26 @@ async function openDialog(url) {
   const html = await response?.text().catch(() => {});
   const isReady = (await forms) && (!html?.includes('class="counter"') || (await composer));
   if (signal.aborted) return;
-  if (html && isReady && response.ok && !response.redirected) return fill(html);
+  if (html && isReady && response.ok && !response.redirected) return fill(html, earlyField);
   await closeDialog();
   if (html === undefined) return toast("You seem to be offline. Try again.", { role: "alert" });
   if (response.ok || response.status === 401) return location.assign(url);
   toast(decodeURIComponent(response.headers.get("X-Reason") || "That did not work. Try again."), { role: "alert" });
 }
 
-function fill(html) {
-  dialog.innerHTML = html;
+// The early field stays until the form's field has the focus, so that the keyboard stays open.
+function fill(html, earlyField) {
+  for (const child of [...dialog.children]) if (child !== earlyField) child.remove();
+  dialog.insertAdjacentHTML("afterbegin", html);
   dialog.removeAttribute("aria-busy");
   window.htmx.process(dialog);
   window.htmx.trigger(dialog, "htmx:load");
   const firstField = dialog.querySelector("textarea, .field input, [data-cancel]");
   firstField?.focus();
-  if (firstField?.matches("textarea")) firstField.setSelectionRange(firstField.value.length, firstField.value.length);
+  if (earlyField) earlyField.remove();
+  if (!firstField?.matches("textarea")) return;
+  firstField.setRangeText(earlyField.value ?? "", firstField.textLength, firstField.textLength, "end");
+  if (earlyField.value) firstField.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
 function urlOf(opener) {

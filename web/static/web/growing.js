@@ -3,9 +3,9 @@ function grow(field) {
   const { style, offsetHeight } = field;
   if (!offsetHeight) return;
   // The margin keeps the page as long as it is, so that measuring does not scroll it.
-  Object.assign(style, { height: "auto", alignSelf: "start", flexGrow: field.closest(".composer") ? 0 : "", marginBottom: `${offsetHeight}px`, resize: "none" });
+  Object.assign(style, { height: "auto", flexGrow: field.matches(".composer *") ? 0 : "", marginBottom: `${offsetHeight}px`, resize: "none" });
   const height = field.scrollHeight + field.offsetHeight - field.clientHeight;
-  Object.assign(style, { height: `${height}px`, alignSelf: "", flexGrow: "", marginBottom: "" });
+  Object.assign(style, { height: `${height}px`, flexGrow: "", marginBottom: "" });
 }
 
 export const growFields = (root = document) => root.querySelectorAll("textarea").forEach(grow);

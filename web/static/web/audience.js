@@ -1,0 +1,21 @@
+// The composer's menu of audiences. Its buttons stand for the options of the form's select.
+export function showAudience(form) {
+  form.querySelectorAll(".audiences button").forEach((button, index) => {
+    const isChosen = index === form.elements.visibility.selectedIndex;
+    button.ariaPressed = isChosen;
+    if (isChosen) form.querySelector(".audiences b").innerHTML = button.firstElementChild.innerHTML;
+  });
+}
+
+export function startAudience(form) {
+  const [select, menu] = [form.elements.visibility, form.querySelector(".audiences")];
+  if (!menu) return;
+  select.parentElement.hidden = true;
+  menu.hidden = false;
+  menu.querySelectorAll("button").forEach((button, index) => button.addEventListener("click", () => {
+    select.selectedIndex = index;
+    menu.open = false;
+    menu.firstElementChild.focus();
+    for (const name of ["input", "change"]) select.dispatchEvent(new Event(name, { bubbles: true }));
+  }));
+}
