@@ -1,5 +1,6 @@
 """Every accent becomes readable in both themes."""
 
+import re
 from itertools import product
 from pathlib import Path
 
@@ -28,7 +29,17 @@ def test_a_colour_changes_only_where_it_must() -> None:
 
 
 def test_the_backgrounds_are_those_of_the_stylesheet() -> None:
-    styles = Path(finders.find("web/base.css")).read_text().replace("#fff,", "#ffffff,")
+    styles = Path(finders.find("web/base.css")).read_text().replace("#fff;", "#ffffff;")
 
-    assert f"--paper: light-dark({LIGHT.paper}, {DARK.paper})" in styles
-    assert f"--quiet: light-dark({LIGHT.quiet}, {DARK.quiet})" in styles
+    assert re.findall("--paper: (.+);", styles) == [LIGHT.paper, DARK.paper, DARK.paper]
+    assert re.findall("--quiet: (.+);", styles) == [LIGHT.quiet, DARK.quiet, DARK.quiet]
+
+
+@pytest.mark.parametrize("sheet", ["web/base.css", "twitter_project/admin.css"])
+def test_the_chosen_dark_theme_equals_that_of_the_device(sheet: str) -> None:
+    styles = Path(finders.find(sheet)).read_text()
+
+    light, chosen, automatic = re.findall(r"color-scheme: \w+;([^}]+)}", styles)
+
+    assert chosen == automatic
+    assert re.findall(r"(--[\w-]+):", chosen) == re.findall(r"(--[\w-]+):", light)

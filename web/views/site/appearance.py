@@ -8,7 +8,7 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from accounts import operations as accounts
 from common.errors import ServiceError
 from common.http.exceptions import STATUS
-from common.site.palette import COLOUR_PATTERN, DARK, LIGHT, Palette, derive_palette
+from common.site.palette import COLOUR_PATTERN, DARK, LIGHT, derive_palette
 from common.site.profile import DEFAULT_IMAGES, image_url
 
 _CROSS_ORIGIN = {"Cross-Origin-Resource-Policy": "cross-origin", "Access-Control-Allow-Origin": "*"}
@@ -18,10 +18,11 @@ _IMMUTABLE = {"Cache-Control": "public, max-age=31536000, immutable"}
 def stylesheet(request: HttpRequest) -> HttpResponse:
     """Serves the colours, because the Content-Security-Policy forbids inline styles.
 
-    The version `v` is the accent itself. A process whose cached profile is out of date therefore
-    cannot serve the old colour under the new URL.
+    The URL names the accent. A process whose cached profile is out of date therefore cannot
+    serve the old colour under the new URL. Browsers keep the response for a year, so a change of
+    its format needs another name for the parameter.
     """
-    accent, headers = f"#{request.GET.get('v')}", _IMMUTABLE
+    accent, headers = f"#{request.GET.get('accent')}", _IMMUTABLE
     if not re.fullmatch(COLOUR_PATTERN, accent):
         accent, headers = accounts.get_cached_site_profile().accent, {}
     return HttpResponse(_format_tokens(accent) if accent else "", "text/css", headers=headers)
@@ -46,12 +47,10 @@ def favicon(request: HttpRequest) -> HttpResponse:
 
 
 def _format_tokens(accent: str) -> str:
-    """Overrides tokens of `base.css`. The selector is more specific, so the order is irrelevant."""
-    tokens = zip(
-        Palette._fields, derive_palette(accent, LIGHT), derive_palette(accent, DARK), strict=True
-    )
+    """Sets the colours that the themes of `base.css` and `admin.css` prefer to their own."""
     lines = (
-        f"  --{name.replace('_', '-')}: light-dark({light}, {dark});\n"
-        for name, light, dark in tokens
+        f"  --{theme_name}-{name.replace('_', '-')}: {colour};\n"
+        for theme_name, theme in (("light", LIGHT), ("dark", DARK))
+        for name, colour in derive_palette(accent, theme)._asdict().items()
     )
-    return "html:root {\n" + "".join(lines) + "}\n"
+    return ":root {\n" + "".join(lines) + "}\n"

@@ -31,7 +31,7 @@ def design(request: Request) -> HttpResponse:
         request,
         "design.html",
         themes=[_samples(theme, number) for number, theme in enumerate(("light", "dark"))],
-        colours=_find_in_stylesheet("base.css", r"--([\w-]+): light-dark"),
+        colours=_find_in_stylesheet("design.css", r"^\.swatch\.([\w-]+)"),
         icons=_find_in_stylesheet("icons.css", r"^\.i\.(\w+)"),
         sample_visitor=_SAMPLE_VISITOR,
         own_avatar_url=drawn_avatar_of(_SAMPLE_VISITOR.id),

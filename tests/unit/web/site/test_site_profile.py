@@ -163,8 +163,8 @@ def test_pages_load_the_colour(typed: str, superuser: Client) -> None:
 
     save(superuser, accent=typed)
 
-    assert '"/about/site.css?v=ffcc00"' in Client().get("/").text
-    assert ", #ffcc00);" in Client().get("/about/site.css?v=ffcc00").text
+    assert '"/about/site.css?accent=ffcc00"' in Client().get("/").text
+    assert "--dark-accent: #ffcc00;" in Client().get("/about/site.css?accent=ffcc00").text
     assert "Dark theme: #ffcc00" in superuser.get(FORM).text
 
 
