@@ -78,17 +78,17 @@ class Site(AdminSite):
     login_template = "twitter_project/admin_login.html"
 
     def each_context(self, request: HttpRequest) -> dict[str, Any]:
-        """Adds the name, the version, and `waiting`: the counts of the moderation queue.
+        """Adds the look, the version, and `waiting`: the counts of the moderation queue.
 
         `waiting` is lazy, so it is read during rendering, after the view's transaction has ended.
         """
         profile = selectors.get_cached_site_profile()
+        has_pages = "web" in settings.SERVICES  # they serve the logo and the colours
         return super().each_context(request) | {
             "site_header": profile.name,
             "site_title": profile.name,
-            "site_icon": profile.images["icon"]
-            if profile.has_logo and "web" in settings.SERVICES
-            else "",
+            "site_icon": profile.images["icon"] if has_pages else "",
+            "site_accent": profile.accent if has_pages else "",
             "sends_email": texts.can_send(),
             "waiting": SimpleLazyObject(partial(_find_waiting, request)),
             "microblog_version": describe_version(),

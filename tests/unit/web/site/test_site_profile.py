@@ -165,6 +165,7 @@ def test_pages_load_the_colour(typed: str, superuser: Client) -> None:
 
     assert '"/about/site.css?accent=ffcc00"' in Client().get("/").text
     assert "--dark-accent: #ffcc00;" in Client().get("/about/site.css?accent=ffcc00").text
+    assert '"/about/site.css?accent=ffcc00"' in superuser.get(FORM).text
     assert "Dark theme: #ffcc00" in superuser.get(FORM).text
 
 
