@@ -29,6 +29,7 @@ function startOnDemand() {
   if (navigator.share) import("./share.js");
   if (hasAutosave("outbox")) import("./outbox.js"); // messages that an earlier page has not sent yet
   document.addEventListener("mousemove", () => import("./prefetch.js").catch(() => {}), { once: true });
+  document.addEventListener("scroll", () => import("./floating_button.js").catch(() => {}), { once: true });
   document.addEventListener("click", (event) => {
     const link = event.target.closest("[data-view]");
     if (!link || event.ctrlKey || event.metaKey || event.shiftKey || event.button) return;
@@ -62,12 +63,21 @@ function callPush(name) {
   import("./push.js").then((push) => push[name]()).catch((error) => console.warn("push is off:", error));
 }
 
+function closeMenu(menu) {
+  menu.open = false;
+  menu.firstElementChild.focus({ preventScroll: true });
+}
+
 function startMenus() {
   const closeOthers = (target) => {
     for (const menu of document.querySelectorAll("details.menu[open]")) {
       if (!menu.contains(target)) menu.open = false;
     }
   };
+  // This runs before a dialog opens, so the dialog returns the focus to the summary.
+  document.addEventListener("click", ({ target }) => {
+    if (target.closest("details.menu > div > :is(a, button)")) closeMenu(target.closest("details"));
+  }, true);
   document.addEventListener("click", (event) => {
     closeOthers(event.target);
     const warning = "You stop following each other, also if you unblock them later.";
@@ -75,7 +85,6 @@ function startMenus() {
     const link = event.target.closest("[data-copy]");
     if (!link || !navigator.clipboard) return;
     event.preventDefault();
-    link.closest("details").open = false;
     navigator.clipboard.writeText(link.href).then(() => toast("Link copied"));
   });
   document.addEventListener("focusin", (event) => closeOthers(event.target));
@@ -86,12 +95,10 @@ function startMenus() {
     target.classList.toggle("up", menuRect && menuRect.bottom > innerHeight - 64 && menuRect.height < target.getBoundingClientRect().top);
   }, true);
   document.addEventListener("keydown", (event) => {
-    if (event.key !== "Escape") return;
-    const menu = document.querySelector("details.menu[open]");
+    const menu = event.key === "Escape" && document.querySelector("details.menu[open]");
     if (!menu) return;
     event.preventDefault(); // a dialog around the menu stays open
-    menu.open = false;
-    menu.querySelector("summary").focus();
+    closeMenu(menu);
   });
 }
 
@@ -114,14 +121,17 @@ const INTERACTIVE_SELECTOR = "a, button, summary, input, textarea, select, label
 
 // Opens a thread when its tweet is clicked, scrolls a thread to its tweet, and handles the back arrow.
 function startNavigation() {
-  let openTimer;
-  document.addEventListener("pointerdown", () => clearTimeout(openTimer));
+  let openTimer, pointerType; // Safari's clicks lack the type
+  document.addEventListener("pointerdown", (event) => {
+    clearTimeout(openTimer);
+    pointerType = event.pointerType;
+  });
   document.addEventListener("click", (event) => {
     const tweet = event.target.closest(".tweet:not(.focus), .said");
     if (tweet && !event.target.closest(INTERACTIVE_SELECTOR) && getSelection().isCollapsed) {
       const link = tweet.querySelector("a.when");
       if (event.ctrlKey || event.metaKey) window.open(link.href);
-      else if (event.pointerType === "touch" || !event.target.closest(".content")) link.click();
+      else if (pointerType === "touch" || !event.target.closest(".content")) link.click();
       else openTimer = setTimeout(() => link.click(), DOUBLE_CLICK_MS);
     }
     const cameFromHere = document.referrer.startsWith(`${location.origin}/`) && history.length > 1;

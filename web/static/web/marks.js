@@ -77,6 +77,8 @@ export function startMarks() {
   document.addEventListener("htmx:beforeSwap", ({ detail }) => {
     const { target, requestConfig, shouldSwap } = detail;
     if (!shouldSwap || !target.dataset.actions) return;
+    const confirmation = detail.xhr.getResponseHeader("X-Confirmation");
+    if (confirmation) toast(confirmation);
     detail.selectOverride = ".actions > *"; // the pressed button may be gone, with its inherited attributes
     target.addEventListener("htmx:afterSettle", () => syncButtons(requestConfig.elt, target), { once: true });
   });
@@ -85,8 +87,6 @@ export function startMarks() {
   });
   document.addEventListener("htmx:beforeSwap", ({ target }) => target.matches("div.poll:focus-within") && target.closest("article").focus({ preventScroll: true }));
 }
-
-const isFocusLost = () => document.activeElement === document.body;
 
 // After a response has replaced a tweet's buttons, restores the focus and updates the tweet's other cards.
 function syncButtons(pressedButton, actions) {
@@ -97,6 +97,6 @@ function syncButtons(pressedButton, actions) {
     other.innerHTML = actions.innerHTML;
     window.htmx.process(other);
   }
-  const className = pressedButton.matches(".act") && [...pressedButton.classList].find((name) => name !== "act" && name !== "on");
-  if (className && isFocusLost()) actions.querySelector(`.${className}`).focus({ preventScroll: true });
+  const className = (pressedButton.closest("details")?.firstElementChild || pressedButton).classList[1];
+  if (document.activeElement === document.body) actions.querySelector(className ? `.${className}` : ":scope > :last-child > .act")?.focus({ preventScroll: true });
 }
