@@ -96,7 +96,7 @@ def test_messages_are_neither_among_the_notifications_nor_on_the_bell(
     client = visit(alice)
 
     assert client.get("/notifications/unread").json() == {"unread": 1}
-    assert '<span aria-hidden="true">1</span>' in client.get("/home").text
+    assert '<span>1</span><span class="hidden"> unread' in client.get("/home").text
     page = client.get("/notifications").text
     assert "liked your message" in page
     assert "a secret" not in page
