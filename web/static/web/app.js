@@ -76,7 +76,7 @@ function startMenus() {
   };
   // This runs before a dialog opens, so the dialog returns the focus to the summary.
   document.addEventListener("click", ({ target }) => {
-    if (target.closest("details.menu > div > :is(a, button)")) closeMenu(target.closest("details"));
+    if (target.closest('details.menu > div > :is(a, button):not([formaction$="/block"])')) closeMenu(target.closest("details"));
   }, true);
   document.addEventListener("click", (event) => {
     closeOthers(event.target);
