@@ -11,10 +11,7 @@ function changeWhenOutOfView(tweet, change) {
   const observer = new IntersectionObserver((entries) => {
     if (entries.at(-1).isIntersecting && !isOwn) return;
     observer.disconnect();
-    const oldBottom = tweet.getBoundingClientRect().bottom;
-    change();
-    // Most browsers have scroll anchoring, and then the difference is 0.
-    if (oldBottom <= 0) scrollBy({ top: tweet.getBoundingClientRect().bottom - oldBottom, behavior: "instant" });
+    change(); // anchoring.js keeps the reader's place
   });
   observers.set(tweet, observer);
   observer.observe(tweet);

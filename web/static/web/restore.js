@@ -41,6 +41,7 @@ function restoreButtons() {
 // Runs before htmx processes the page.
 export function startRestoring() {
   firstPosition = document.body.dataset.position;
+  window.addEventListener("scroll", () => import("./anchoring.js").catch(() => {}), { capture: true, once: true });
   window.addEventListener("pagehide", saveFeed);
   window.addEventListener("pageshow", (event) => event.persisted && restoreButtons());
   if (performance.getEntriesByType("navigation")[0]?.type !== "back_forward") return;
