@@ -189,6 +189,7 @@ def test_a_passkey_alone_logs_in_confirms_and_allows_a_reset(
 ) -> None:
     member = open_phone().become("carol")  # a reset needs a confirmed e-mail address
     page = member.page
+    page.add_init_script("delete HTMLFormElement.prototype.requestSubmit")  # as on iOS 15
     Authenticator(page)
     add_passkey(page)
 

@@ -45,6 +45,13 @@ async function fetchOptions(form, action) {
   return options;
 }
 
+// A press fires the event "submit", which `form.submit()` does not. iOS 15 lacks `requestSubmit`.
+function submit(form) {
+  const button = form.appendChild(Object.assign(document.createElement("button"), { type: "submit", hidden: true }));
+  button.click();
+  button.remove();
+}
+
 async function requestPasskey(form, action, mediation) {
   clearTimeout(renewalTimer);
   controller?.abort();
@@ -58,7 +65,7 @@ async function requestPasskey(form, action, mediation) {
   // The passkey replaces the required password and code, but only for this one request.
   form.elements.passkey.value = serialize(credential);
   form.noValidate = true;
-  form.requestSubmit();
+  submit(form);
   form.noValidate = false;
   form.elements.passkey.value = "";
 }

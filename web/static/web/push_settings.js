@@ -14,7 +14,7 @@ async function turnOn({ target: button }) {
     // Safari asks for permission only if this is the first thing that the click handler does.
     if ((await Notification.requestPermission()) !== "granted") return showProblem("denied");
     for (const [name, value] of Object.entries(await subscribe(key))) form.elements[name].value = value;
-    form.requestSubmit();
+    form.submit();
   } catch (error) {
     console.warn("push is off:", error);
     showProblem("failed");
