@@ -53,7 +53,7 @@ def send(sender: Visitor, recipient: Visitor, *texts: str) -> None:
 def open_menu(page: Page, text: str) -> Locator:
     bubble = page.locator("#said .bubble", has_text=text)
     bubble.get_by_label("Options of this message").click()
-    return bubble.locator("[popover]")
+    return bubble.locator(".menu > div")
 
 
 def allow(visitor: Visitor, *errors: str) -> None:
@@ -280,7 +280,6 @@ def test_a_muted_chat_shows_new_messages_without_moving_what_one_reads(
     expect(page.get_by_label("This chat is muted")).to_be_visible()
     first = said(page).first
     first.tap()
-    expect(page.get_by_label("Options of this message").first).to_have_css("opacity", "1")
     place = first.bounding_box()
 
     send(bob, alice, "last")

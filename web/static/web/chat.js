@@ -2,6 +2,7 @@
 import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { dropAutosave, readAutosave, writeAutosave } from "./autosave.js";
 import { refresh, scrollToEnd, startLog } from "./chat_log.js";
+import { growFields } from "./growing.js";
 import { updateMessage, discard, enqueue, listUnsent, outbox, retry } from "./outbox.js";
 
 const COUNTER_THRESHOLD = 100; // the counter appears when this many characters remain
@@ -26,6 +27,7 @@ function fillForm(message) {
   content.value = message.content ?? "";
   sensitive.checked = Boolean(message.sensitive);
   restorePictures(form, message.pictures);
+  growFields(form);
   saveForm();
 }
 

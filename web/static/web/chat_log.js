@@ -1,11 +1,10 @@
 // The messages of the open chat. The list has no gaps between the oldest loaded message and the newest.
-import { outbox } from "./outbox.js";
+import { outbox, timeoutSignal } from "./outbox.js";
 import { toast } from "./toast.js";
 import { askUnreadChats, handlers } from "./updates.js";
 
 const TIMESTAMP_GAP_MS = 15 * 60 * 1000; // after such a gap, a message shows its time: see web/display/chats.py
 const MAX_CATCH_UP_PAGES = 5; // if a gap needs more pages, the older messages are dropped
-const TIMEOUT_MS = 15000;
 const TICK_MS = 5000;
 const TICKS_PER_POLL = 6;
 const AUTOSCROLL_PIXELS = 80; // within this distance of its end, the list scrolls to new messages
@@ -31,7 +30,7 @@ const enqueue = (job) => (queue = queue.catch(() => {}).then(job));
 
 async function fetchPage(cursor) {
   const query = new URLSearchParams({ ...(cursor && { cursor }), reveal: [...revealedIds].slice(-100) });
-  const response = await fetch(`${url}?${query}`, { headers: { "HX-Request": "true" }, signal: AbortSignal.timeout(TIMEOUT_MS) });
+  const response = await fetch(`${url}?${query}`, { headers: { "HX-Request": "true" }, signal: timeoutSignal() });
   const { emptyUrl = url } = byId("chat-bar").dataset;
   if (response.status === 404 && url !== emptyUrl) {
     url = emptyUrl; // deleting a chat's only message deletes the chat, so load the empty chat instead
@@ -46,7 +45,7 @@ function replaceIfChanged(element, replacement) {
   const hadFocus = element.contains(document.activeElement);
   element.replaceWith(replacement);
   activate(replacement);
-  if (hadFocus) (replacement.querySelector("[popovertarget]") ?? replacement.closest(".bubble"))?.focus({ preventScroll: true });
+  if (hadFocus) (replacement.querySelector(".plain") ?? replacement.closest(".bubble"))?.focus({ preventScroll: true });
 }
 
 function activate(element) {
@@ -146,9 +145,28 @@ const reloadMessage = ({ id }) => (byId(`t${id}`) ? loadPage(BigInt(id) + 1n).th
 const reloadEdited = (message) => queue.catch(() => {}).then(() => reloadMessage(message));
 const showFailure = () => toast("That could not be loaded. Try again.", { role: "alert" });
 
+function chooseItem(item) {
+  const menu = item.closest("details");
+  menu.open = false;
+  menu.firstElementChild.focus({ preventScroll: true });
+  const { text } = item.dataset;
+  if (text) navigator.clipboard.writeText(text).then(() => toast("Text copied"), () => toast("The text could not be copied.", { role: "alert" }));
+}
+
+// The list cannot scroll past its end, so a menu opens downwards only if it fits.
+function onToggle({ target: menu }) {
+  if (!menu.matches(".menu[open]")) return;
+  const items = menu.lastElementChild;
+  if (navigator.clipboard) items.querySelector("[data-text]")?.removeAttribute("hidden");
+  menu.classList.add("down");
+  menu.classList.toggle("down", items.getBoundingClientRect().bottom < scroller.getBoundingClientRect().bottom);
+  items.scrollIntoView({ block: "nearest" });
+}
+
 function onClick(event) {
   const { target } = event;
-  if (target.closest("[popover] :is(a, button)")) target.closest("[popover]").hidePopover();
+  const item = target.closest(".open-chat .menu > div > :is(a, button)");
+  if (item) chooseItem(item);
   if (target === newestButton) scrollToEnd();
   const link = target.closest("#earlier .next, .withheld");
   if (!link) return;
@@ -172,6 +190,7 @@ export function startLog() {
     refreshList();
   };
   document.addEventListener("click", onClick, true);
+  log.addEventListener("toggle", onToggle, true);
   document.addEventListener("htmx:beforeRequest", ({ target, detail }) => {
     const bubble = target.closest(".bubble");
     if (bubble) detail.xhr.addEventListener("load", () => reloadMessage(bubble.dataset));

@@ -23,6 +23,12 @@ const isReady = ({ pictures: attachments }) => attachments.every((attachment) =>
 const listDue = () =>
   listUnsent().filter((message, index, messages) => !message.error && messages.findIndex(({ to }) => to === message.to) === index);
 
+export function timeoutSignal() {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), TIMEOUT_MS);
+  return controller.signal;
+}
+
 function store(messages) {
   if (messages.length) writeAutosave(AUTOSAVE_NAME, { messages });
   else dropAutosave(AUTOSAVE_NAME);
@@ -82,7 +88,7 @@ async function post({ key, to, content, pictures: attachments, sensitive }) {
   }
   const headers = { "HX-Request": "true", "X-Visitor": document.forms.act.elements.visitor.value };
   try {
-    const response = await fetch("/messages/send", { method: "POST", headers, body, signal: AbortSignal.timeout(TIMEOUT_MS) });
+    const response = await fetch("/messages/send", { method: "POST", headers, body, signal: timeoutSignal() });
     const reason = decodeURIComponent(response.headers.get("X-Reason") || "That did not work");
     const { id } = response.ok ? await response.json() : {};
     const isTurnedOff = response.headers.has("X-Turned-Off");
