@@ -9,17 +9,17 @@ addEventListener("install", (event) => {
 });
 
 addEventListener("activate", (event) => {
-  // With navigation preload, a page's request does not wait until this worker has started.
-  event.waitUntil(Promise.all([registration.navigationPreload?.enable(), clients.claim()]));
+  // If a navigation preload fails, Firefox shows its own error page. The setting outlives the worker that made it.
+  event.waitUntil(Promise.all([registration.navigationPreload?.disable(), clients.claim()]));
 });
 
 addEventListener("fetch", (event) => {
-  if (event.request.mode === "navigate" && event.request.method === "GET") event.respondWith(loadPage(event));
+  if (event.request.mode === "navigate" && event.request.method === "GET") event.respondWith(loadPage(event.request));
 });
 
-async function loadPage({ request, preloadResponse }) {
+async function loadPage(request) {
   try {
-    return (await preloadResponse) ?? (await fetch(request));
+    return await fetch(request);
   } catch {
     return (await caches.match(OFFLINE_URL)) ?? Response.error();
   }

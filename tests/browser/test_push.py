@@ -164,8 +164,8 @@ def test_the_pages_can_be_installed_and_say_when_they_are_offline(
     assert page.context.new_cdp_session(page).send("Page.getAppManifest")["errors"] == []
 
     offline = worker.evaluate("""async () => {
-        const failed = Promise.reject(new TypeError("offline"));
-        return (await loadPage({ preloadResponse: failed })).text();
+        const failing = new Request("/home", { signal: AbortSignal.abort() });
+        return (await loadPage(failing)).text();
     }""")
 
     assert "No connection" in offline
