@@ -20,7 +20,7 @@ function start(video) {
 }
 
 function stop(video) {
-  if (video.paused || [document.fullscreenElement, document.pictureInPictureElement].includes(video)) return;
+  if (video.paused || video.webkitDisplayingFullscreen || [document.fullscreenElement, document.pictureInPictureElement].includes(video)) return;
   video.pause();
   startedGifs.delete(video);
 }
