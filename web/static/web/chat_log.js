@@ -145,28 +145,26 @@ const reloadMessage = ({ id }) => (byId(`t${id}`) ? loadPage(BigInt(id) + 1n).th
 const reloadEdited = (message) => queue.catch(() => {}).then(() => reloadMessage(message));
 const showFailure = () => toast("That could not be loaded. Try again.", { role: "alert" });
 
-function chooseItem(item) {
-  const menu = item.closest("details");
-  menu.open = false;
-  menu.firstElementChild.focus({ preventScroll: true });
-  const { text } = item.dataset;
-  if (text) navigator.clipboard.writeText(text).then(() => toast("Text copied"), () => toast("The text could not be copied.", { role: "alert" }));
+function copy(text) {
+  navigator.clipboard.writeText(text).then(() => toast("Text copied"), () => toast("The text could not be copied.", { role: "alert" }));
 }
 
 // The list cannot scroll past its end, so a menu opens downwards only if it fits.
-function onToggle({ target: menu }) {
-  if (!menu.matches(".menu[open]")) return;
+function prepareMenu(menu) {
+  if (!menu.open) return;
   const items = menu.lastElementChild;
   if (navigator.clipboard) items.querySelector("[data-text]")?.removeAttribute("hidden");
   menu.classList.add("down");
   menu.classList.toggle("down", items.getBoundingClientRect().bottom < scroller.getBoundingClientRect().bottom);
-  items.scrollIntoView({ block: "nearest" });
+  if (items.offsetParent) items.scrollIntoView({ block: "nearest" }); // not a sheet
 }
 
 function onClick(event) {
   const { target } = event;
-  const item = target.closest(".open-chat .menu > div > :is(a, button)");
-  if (item) chooseItem(item);
+  const menu = target.closest(".bubble > .menu");
+  if (menu) requestAnimationFrame(() => prepareMenu(menu)); // it opens after the click
+  const copyButton = target.closest("[data-text]");
+  if (copyButton) copy(copyButton.dataset.text);
   if (target === newestButton) scrollToEnd();
   const link = target.closest("#earlier .next, .withheld");
   if (!link) return;
@@ -190,7 +188,6 @@ export function startLog() {
     refreshList();
   };
   document.addEventListener("click", onClick, true);
-  log.addEventListener("toggle", onToggle, true);
   document.addEventListener("htmx:beforeRequest", ({ target, detail }) => {
     const bubble = target.closest(".bubble");
     if (bubble) detail.xhr.addEventListener("load", () => reloadMessage(bubble.dataset));
