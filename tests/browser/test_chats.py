@@ -193,7 +193,7 @@ def test_a_hidden_tab_catches_up_and_its_menus_are_in_reach(open_browser: OpenBr
             "(it, block) => it.scrollIntoView({ block })", edge
         )
         items = open_menu(page, text).locator("> *").all()
-        assert [item.evaluate(IS_ON_TOP) for item in items] == [True, True, True]
+        assert [item.evaluate(IS_ON_TOP) for item in items] == [True, True, True, True]
         page.keyboard.press("Escape")
 
 
