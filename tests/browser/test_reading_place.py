@@ -56,15 +56,15 @@ def post(page: Page, path: str, **form: str) -> None:
 def fill_home(alice: Visitor, bob: Visitor) -> None:
     follow(alice, bob)
     for number in range(6):
-        alice.post(f"Number {number}.{TALL_TEXT}")
-    load_home(bob, "Number 5.")
+        alice.post(f"Stroke {number}.{TALL_TEXT}")
+    load_home(bob, "Stroke 5.")
 
 
 def test_the_button_for_new_posts_takes_no_room(alice: Visitor, bob: Visitor) -> None:
     follow(alice, bob)
     top = top_of(bob.tweet("An old one"))
 
-    alice.post("A live one")
+    alice.post("Just arrived")
 
     expect(bob.page.get_by_role("button", name="1 new post")).to_be_in_viewport(ratio=1)
     assert_stays(bob.tweet("An old one"), top)
@@ -72,40 +72,40 @@ def test_the_button_for_new_posts_takes_no_room(alice: Visitor, bob: Visitor) ->
 
 def test_changes_above_the_reader_of_a_feed_move_nothing(alice: Visitor, bob: Visitor) -> None:
     fill_home(alice, bob)
-    page, tweet = bob.page, bob.tweet("Number 3.")
+    page, tweet = bob.page, bob.tweet("Stroke 3.")
     top = read(tweet)
 
-    alice.post("A live one")
+    alice.post("Just arrived")
     expect(page.get_by_role("button", name="1 new post")).to_be_in_viewport(ratio=1)
     assert_stays(tweet, top)
 
-    alice.tweet("Number 5.").get_by_label("More").click()
-    alice.tweet("Number 5.").get_by_role("link", name="Edit").click()
-    alice.page.get_by_role("dialog").get_by_role("textbox").first.fill("Shorter")
+    alice.tweet("Stroke 5.").get_by_label("More").click()
+    alice.tweet("Stroke 5.").get_by_role("link", name="Edit").click()
+    alice.page.get_by_role("dialog").get_by_role("textbox").first.fill("Cut down")
     alice.page.get_by_role("button", name="Save").click()
-    expect(bob.tweet("Shorter")).to_be_attached()
+    expect(bob.tweet("Cut down")).to_be_attached()
     assert_stays(tweet, top)
 
     page.keyboard.press("n")
-    page.locator("dialog textarea").fill("My own")
+    page.locator("dialog textarea").fill("Written in passing")
     page.keyboard.press("Control+Enter")
-    expect(bob.tweet("My own")).to_be_attached()
+    expect(bob.tweet("Written in passing")).to_be_attached()
     assert_stays(tweet, top)
 
 
 def test_the_first_like_of_a_thread_does_not_move_its_replies(alice: Visitor, bob: Visitor) -> None:
-    tweet_id = alice.post("A question").get_attribute("data-id")
+    tweet_id = alice.post("Whose oar is this?").get_attribute("data-id")
     bob.page.goto(f"/t/{tweet_id}")
     for number in range(6):
-        bob.page.locator("#reply textarea[name=content]").fill(f"Reply {number}.{TALL_TEXT}")
+        bob.page.locator("#reply textarea[name=content]").fill(f"Guess {number}.{TALL_TEXT}")
         bob.page.keyboard.press("Control+Enter")
-        expect(bob.tweet(f"Reply {number}.")).to_be_visible()
-    top = read(bob.tweet("Reply 1."))
+        expect(bob.tweet(f"Guess {number}.")).to_be_visible()
+    top = read(bob.tweet("Guess 1."))
 
     post(alice.page, f"/t/{tweet_id}/like", next="/home")
 
     expect(bob.page.get_by_role("link", name="1 like")).to_be_visible()
-    assert_stays(bob.tweet("Reply 1."), top)
+    assert_stays(bob.tweet("Guess 1."), top)
 
 
 def test_changes_below_the_reader_of_a_chat_move_nothing(alice: Visitor, bob: Visitor) -> None:
