@@ -6,7 +6,12 @@ from enum import Enum
 from pathlib import Path
 
 from deploy.local.errors import DeployError
-from deploy.services.needs import EXTRA_PROGRAMS, LONG_TEST_PROGRAMS, SERVER_PROGRAMS
+from deploy.services.needs import (
+    EXTRA_PROGRAMS,
+    LONG_TEST_PROGRAMS,
+    OTHER_BROWSER_PROGRAMS,
+    SERVER_PROGRAMS,
+)
 from deploy.services.programs import CLIENTS
 
 ROOT = Path(__file__).resolve().parents[1]
@@ -110,7 +115,7 @@ PARTS = {
     "apis": Part(_unit("mastodon_api", "web", "grpc", "http", "operations", "messaging", "common")),
     "federation": Part(_unit("federation")),
     "access": Part(_unit("access", "resilience")),
-    "browser": Part(("browser",), programs=(*_LONG_PROGRAMS, *CLIENTS)),
+    "browser": Part(("browser",), programs=(*_LONG_PROGRAMS, *CLIENTS, *OTHER_BROWSER_PROGRAMS)),
     "formats": Part(("formats", "backups", "released")),
     "tools": Part(("boundaries", *TOOL_FOLDERS)),
     "stack": Part(("stack", "integration", "e2e")),

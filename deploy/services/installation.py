@@ -40,7 +40,11 @@ _MEGABYTES = {
     "promtool": 100,
     "chromium": 540,
     "whole-chromium": 650,  # the browser with its UI, as opposed to the headless shell
-    "fonts": 20,
+    "webkit": 700,
+    "xvfb": 250,
+    "firefox": 500,
+    "geckodriver": 10,
+    "page-fonts": 30,
     "curl": 10,
     "openssl": 10,
     "ps": 10,
@@ -56,6 +60,7 @@ _MEGABYTES = {
     "fedify": 110,
     "oidc-provider": 10,
     "pasture": 110,
+    "browser-compat": 50,
 }
 
 
@@ -112,6 +117,8 @@ def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
             conda.download_program(name, package="seaweedfs", program="weed")
         elif name == "new-caddy":
             conda.download_program(name, package="caddy>=2.11", program="caddy")
+        elif name == "geckodriver":
+            conda.download_program(name, package="geckodriver", program="geckodriver")
         elif name == "rabbitmq4":
             rabbitmq4.download()
         elif name == "pasture":

@@ -51,3 +51,5 @@ EXTRA_PROGRAMS = (
     *("promtool", "chromium", "fonts", "curl", "openssl", "ps"),
 )
 LONG_TEST_PROGRAMS = ("new-caddy", "nginx", "systemd-analyze", "weed", "whole-chromium")
+# Only the long tests of `tests/browser` need these.
+OTHER_BROWSER_PROGRAMS = ("WebKitWebDriver", "MiniBrowser", "Xvfb", "firefox-esr", "geckodriver")

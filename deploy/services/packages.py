@@ -31,7 +31,12 @@ _CHOICES = {
     # Playwright needs libatomic1
     "chromium": ["chromium-headless-shell chromium-common libatomic1"],
     "whole-chromium": ["chromium chromium-common"],
-    "fonts": ["fontconfig-config fonts-dejavu-core fonts-noto-color-emoji"],
+    "webkit": ["webkit2gtk-driver libwebkit2gtk-4.1-0"],
+    "xvfb": ["xvfb x11-xkb-utils xkb-data"],
+    "firefox": ["firefox-esr"],
+    "page-fonts": [
+        "fontconfig-config fonts-roboto-unhinted fonts-dejavu-core fonts-noto-color-emoji"
+    ],
     "curl": ["curl"],
     "openssl": ["openssl"],
     "ps": ["procps"],
@@ -67,7 +72,7 @@ def is_offered(download: str) -> bool:
         return False
     release = programs.read_release()
     is_ubuntu = "ubuntu" in f"{release.get('ID')} {release.get('ID_LIKE')}"
-    return not (download in programs.BROWSERS and is_ubuntu)  # Ubuntu has only a snap
+    return not (download in (*programs.BROWSERS, "firefox") and is_ubuntu)  # it has only snaps
 
 
 class Apt:

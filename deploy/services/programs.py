@@ -39,7 +39,11 @@ DOWNLOADS = {
     "promtool": ("promtool",),
     "chromium": ("chromium",),
     "whole-chromium": ("whole-chromium",),
-    "fonts": ("fonts",),
+    "webkit": ("WebKitWebDriver", "MiniBrowser"),
+    "xvfb": ("Xvfb",),
+    "firefox": ("firefox-esr",),
+    "geckodriver": ("geckodriver",),
+    "page-fonts": ("fonts",),
     "curl": ("curl",),
     "openssl": ("openssl",),
     "ps": ("ps",),
@@ -55,14 +59,15 @@ DOWNLOADS = {
     "fedify": ("fedify",),
     "oidc-provider": ("oidc-provider",),
     "pasture": ("pasture",),
+    "browser-compat": ("browser-compat",),
 }
 # `chromium` may be the headless shell, which cannot show notifications. `whole-chromium` is always
 # the full browser.
 BROWSERS = ("chromium", "whole-chromium")
-FROM_NPM = ("megalodon", "http_ece", "fedify", "oidc-provider")
+FROM_NPM = ("megalodon", "http_ece", "fedify", "oidc-provider", "browser-compat")
 FROM_PYPI = ("toot", "mastodon_py", "pasture")
 CLIENTS = (*FROM_PYPI, *FROM_NPM)
-FROM_CONDA = ("seaweedfs", "rabbitmq4", "new-caddy")
+FROM_CONDA = ("seaweedfs", "rabbitmq4", "new-caddy", "geckodriver")
 DOWNLOAD_BY_PROGRAM = {name: download for download, names in DOWNLOADS.items() for name in names}
 
 _ONLY_FOR_HOSTS = ("ip", "nft", "etcd")
@@ -100,6 +105,8 @@ def describe_missing(name: str) -> str:
         return f"weed is missing: put SeaweedFS on PATH, or install micromamba and run {command}"
     if name == "new-caddy":
         return f"a current Caddy is missing: install micromamba and run {command}"
+    if name == "geckodriver":
+        return f"geckodriver is missing: put it on PATH, or install micromamba and run {command}"
     if DOWNLOAD_BY_PROGRAM.get(name) == "rabbitmq4":
         return "RabbitMQ 4 is missing: install micromamba, with which `make hosts` downloads it"
     if name == "patroni":
@@ -111,7 +118,7 @@ def describe_missing(name: str) -> str:
         command = "`make hosts`"
     download = f", or on Debian and Ubuntu run {command}" if name in DOWNLOAD_BY_PROGRAM else ""
     if name == "fonts":
-        return f"the fonts DejaVu and Noto Color Emoji are missing: install them{download}"
+        return f"the fonts Roboto, DejaVu and Noto Color Emoji are missing: install them{download}"
     return f"{name} is missing: install it on PATH{download}"
 
 
@@ -234,9 +241,21 @@ def _find_chromium(name: str) -> Path | None:
 def _find_fonts(_: str) -> Path | None:
     if sys.platform == "darwin":
         return Path(os.devnull)  # macOS has fonts of its own, and no fontconfig
+    if shutil.which("apt-get"):
+        return None  # only the download's configuration makes Roboto the system's font
     fonts = Path("/usr/share/fonts")
-    has_both = all(any(fonts.rglob(name)) for name in ("DejaVuSans.ttf", "Noto*Emoji*.ttf"))
-    return _first_existing([Path("/etc/fonts/fonts.conf")]) if has_both else None
+    names = ("Roboto-Regular.ttf", "DejaVuSans.ttf", "Noto*Emoji*.ttf")
+    has_all = all(any(fonts.rglob(name)) for name in names)
+    return _first_existing([Path("/etc/fonts/fonts.conf")]) if has_all else None
+
+
+def _find_firefox(name: str) -> Path | None:
+    """Also finds Mozilla's own package. Ubuntu's `firefox` on PATH may only start a snap."""
+    return _first_existing([_find_on_path(name), Path("/usr/lib/firefox/firefox")])
+
+
+def _find_mini_browser(name: str) -> Path | None:
+    return _first_existing(sorted(Path("/usr/lib").glob(f"*-linux-*/webkit2gtk-4.1/{name}")))
 
 
 _FINDERS: dict[str, Callable[[str], Path | None]] = {
@@ -247,5 +266,7 @@ _FINDERS: dict[str, Callable[[str], Path | None]] = {
     "patroni": lambda _: None,  # the system's version may be too old
     **dict.fromkeys(CLIENTS, lambda name: _first_existing([get_folder(name)])),
     **dict.fromkeys(BROWSERS, _find_chromium),
+    "firefox-esr": _find_firefox,
+    "MiniBrowser": _find_mini_browser,
     "fonts": _find_fonts,
 }

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import os
+import re
 import shlex
 import ssl
 import stat
@@ -24,9 +25,16 @@ from deploy.services import install_log, programs
 # The folders in which packages keep programs. /usr/bin comes late because it may hold wrappers.
 _PROGRAM_FOLDERS = (
     *("usr/lib/postgresql/*/bin", "usr/lib/rabbitmq/bin", "usr/lib/jvm/*/bin", "usr/lib/chromium"),
+    *("usr/lib/firefox-esr", "usr/lib/*-linux-*/webkit2gtk-4.1"),
     *("usr/sbin", "usr/bin", "bin", "usr/share/maven/bin"),
 )
 _FILE_NAMES = {"chromium": "chromium-headless-shell", "whole-chromium": "chromium"}
+# These binaries start helpers by an absolute path, which no variable overrides. Each entry has the
+# binary and the pattern of that path. The path becomes relative to `root/usr`.
+_HELPER_PATHS = {
+    "webkit": ("usr/lib/*/libwebkit2gtk-4.1.so.*.*", rb"/usr(/lib/[\w-]+/webkit2gtk-4\.1)"),
+    "xvfb": ("usr/bin/Xvfb", rb"(?<=\0)/usr(/bin\0|/share/X11/xkb\0)"),
+}
 
 
 @contextmanager
@@ -58,6 +66,8 @@ def unpack(download: str, packages: Iterable[Path]) -> None:
             _write_trust_store(root / "etc/ssl/certs/java/cacerts")
         if download == "rabbitmq":
             _relocate_erlang(root)
+        if download in _HELPER_PATHS:
+            _make_paths_relative(root, *_HELPER_PATHS[download])
         _relocate(root)
 
         (staging_dir / "bin").mkdir()
@@ -86,6 +96,12 @@ def _relocate(root: Path) -> None:
         link.symlink_to(os.path.relpath(unpacked, link.parent) if is_unpacked else target)
 
 
+def _make_paths_relative(root: Path, binary: str, pattern: bytes) -> None:
+    """Replaces `/usr` with `././`, which has the same length, so that no offset changes."""
+    for file in root.glob(binary):
+        file.write_bytes(re.sub(pattern, rb"././\1", file.read_bytes()))
+
+
 def _write_wrapper(wrapper: Path, root: Path, *, final_root: Path) -> None:
     def find(*patterns: str) -> list[Path]:
         paths = (path for pattern in patterns for path in sorted(root.glob(pattern)))
@@ -102,17 +118,30 @@ def _write_wrapper(wrapper: Path, root: Path, *, final_root: Path) -> None:
     for erlang in find("usr/lib/erlang"):
         lines.append(f"export ERL_ROOTDIR={shlex.quote(str(erlang))}")
         lines.append('export PATH="$ERL_ROOTDIR/bin:$PATH"')
+    if final_root.parent.name in _HELPER_PATHS:
+        lines.append(f"cd {shlex.quote(str(final_root / 'usr'))}")
+    for modules in find("usr/lib/*-linux-*/gio/modules"):
+        lines.append(f"export GIO_EXTRA_MODULES={shlex.quote(str(modules))}")
+    for plugins in find("usr/lib/*-linux-*/gstreamer-1.0"):
+        lines.append(f"export GST_PLUGIN_PATH={shlex.quote(str(plugins))}")
     lines.append(f'exec {shlex.quote(str(candidates[0]))} "$@"\n')
     wrapper.write_text("\n".join(lines))
     wrapper.chmod(0o755)
 
 
 def _configure_fonts(file: Path, root: Path, *, final_root: Path) -> None:
+    """Writes a configuration in which the system's font is Roboto, as it is on Android."""
     final = escape(str(final_root))
+    aliases = "".join(
+        f'  <alias binding="strong"><family>{name}</family>'
+        "<prefer><family>Roboto</family></prefer></alias>\n"
+        for name in ("system-ui", "sans-serif", "Sans")
+    )
     file.write_text(
         "<fontconfig>\n"
         f"  <dir>{final}/usr/share/fonts</dir>\n"
         f"  <cachedir>{final}/var/cache/fontconfig</cachedir>\n"
+        f"{aliases}"
         f'  <include ignore_missing="yes">{final}/etc/fonts/conf.d</include>\n'
         "</fontconfig>\n"
     )
