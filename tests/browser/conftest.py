@@ -1,6 +1,7 @@
-"""A real browser: Chromium, driven by Playwright."""
+"""Real browsers: Chromium, driven by Playwright, and WebKit and Firefox, driven by Selenium."""
 
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -11,6 +12,9 @@ from deploy.local.readiness import wait_for_worker
 from deploy.services import programs
 from tests.conftest import is_real
 from tests.support.commands import ROOT
+from tests.support.engines.launching import ENGINES, PROGRAMS, Browsers, Engine, Launch, Theme
+from tests.support.engines.members import Member, NewMember
+from tests.support.engines.tabs import PHONE_WIDTH, OpenTab, Tab
 from tests.support.plugins.programs import environment_with, require_program
 from tests.support.servers.serving import FAST_SIGNUP_ENV, start
 from tests.support.servers.system import processes, system  # noqa: F401 fixtures
@@ -39,6 +43,8 @@ _OFFLINE_FLAGS = [
 def pytest_itemcollected(item: pytest.Item) -> None:
     """Runs browser tests on embedded backends by default, and on real servers with --full."""
     item.add_marker("long" if is_real() else "embedded")
+    if "engine" in getattr(item, "fixturenames", ()):
+        item.add_marker("long")  # only the long tests download WebKit and Firefox
 
 
 @pytest.fixture(scope="session")
@@ -117,8 +123,7 @@ def open_browser(browser: Browser, request: pytest.FixtureRequest) -> Iterator[O
     """Opens a separate browser context for each visitor. A console error fails the test."""
     contexts: list[BrowserContext] = []
     problems: list[str] = []
-    has_demo = request.node.get_closest_marker("demo") is not None
-    site = request.getfixturevalue("demo" if has_demo else "site")
+    site = choose_site(request)
     if "whole_browser" in request.fixturenames:
         browser = request.getfixturevalue("whole_browser")
 
@@ -136,6 +141,11 @@ def open_browser(browser: Browser, request: pytest.FixtureRequest) -> Iterator[O
     assert problems == []
 
 
+def choose_site(request: pytest.FixtureRequest) -> str:
+    has_demo = request.node.get_closest_marker("demo") is not None
+    return request.getfixturevalue("demo" if has_demo else "site")
+
+
 def watch_errors(page: Page, problems: list[str]) -> None:
     page.on("pageerror", lambda error: problems.append(f"{page.url}: {error}"))
     page.on(
@@ -144,6 +154,58 @@ def watch_errors(page: Page, problems: list[str]) -> None:
             problems.append(f"{page.url}: {message.text}") if message.type == "error" else None
         ),
     )
+
+
+@pytest.fixture(params=ENGINES)
+def engine(request: pytest.FixtureRequest) -> Engine:
+    """Repeats a test in each engine. To choose, write `parametrize("engine", ["firefox"])`."""
+    return request.param
+
+
+@pytest.fixture(scope="package")
+def other_browsers() -> Iterator[Browsers]:
+    with closing(Browsers()) as browsers:
+        yield browsers
+
+
+@pytest.fixture
+def open_tab(
+    engine: Engine, other_browsers: Browsers, request: pytest.FixtureRequest
+) -> Iterator[OpenTab]:
+    """Opens the engine's one tab, without cookies or stored data. A page's error fails the test."""
+    for name in PROGRAMS[engine]:
+        require_program(name)
+    site = choose_site(request)
+    problems: list[list[str]] = []
+
+    def open_tab(*, width: int = PHONE_WIDTH, theme: Theme = "light") -> Tab:
+        tab = Tab(other_browsers.get(Launch(engine, site, theme, has_touch=width <= PHONE_WIDTH)))
+        tab.reset(width)
+        problems.append(tab.problems)
+        return tab
+
+    yield open_tab
+    assert [problem for of_tab in problems for problem in of_tab] == []
+
+
+@pytest.fixture
+def tab(open_tab: OpenTab) -> Tab:
+    """A phone's tab in the light theme."""
+    return open_tab()
+
+
+@pytest.fixture
+def new_member(request: pytest.FixtureRequest) -> Iterator[NewMember]:
+    """Registers members who act without a browser."""
+    members: list[Member] = []
+
+    def new_member(prefix: str = "u") -> Member:
+        members.append(Member(choose_site(request), prefix))
+        return members[-1]
+
+    yield new_member
+    for member in members:
+        member.http.close()
 
 
 @pytest.fixture(scope="session")

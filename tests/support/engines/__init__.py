@@ -1,0 +1,1 @@
+"""WebKit and Firefox, driven by Selenium. Playwright can drive only its own builds of them."""
