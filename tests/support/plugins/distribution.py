@@ -55,6 +55,7 @@ SLOWEST = (
     # These start processes, or go through large tables.
     "unit/benchmarks/test_growth.py",
     "browser/test_pages.py",
+    "browser/test_engine_flows.py",
     "boundaries/test_runs.py",
     "boundaries/test_contract.py",
     "boundaries/test_installed.py",
