@@ -1,4 +1,4 @@
-// The composer's menu of audiences. Its buttons stand for the options of the form's select.
+// The composer's menu of audiences. Its buttons stand for the options of the form's select. app.js closes it.
 export function showAudience(form) {
   form.querySelectorAll(".audiences button").forEach((button, index) => {
     const isChosen = index === form.elements.visibility.selectedIndex;
@@ -14,8 +14,6 @@ export function startAudience(form) {
   menu.hidden = false;
   menu.querySelectorAll("button").forEach((button, index) => button.addEventListener("click", () => {
     select.selectedIndex = index;
-    menu.open = false;
-    menu.firstElementChild.focus();
     for (const name of ["input", "change"]) select.dispatchEvent(new Event(name, { bubbles: true }));
   }));
 }
