@@ -1,9 +1,8 @@
 // The attachments of a composer. Each is a row with the form's fields `media_id` and `media_alt`.
 import { readOwnAutosave, writeAutosave } from "./autosave.js";
 import { toast } from "./toast.js";
-import { decode, showProgress, tooLarge, Upload } from "./uploads.js";
+import { showProgress, tooLarge, Upload } from "./uploads.js";
 
-const PREVIEW_WIDTH = 640;
 const renderButton = (action, text, style = "quiet") => `<button type="button" class="button ${style}" data-do="${action}">${text}</button>`;
 const ROW_HTML = `<button type="button" class="thumb" data-do="open"><canvas aria-hidden="true"></canvas><img alt="" hidden>
   <span class="undescribed">Describe</span><span class="described">Described</span></button><progress></progress>
@@ -15,7 +14,6 @@ const ROW_HTML = `<button type="button" class="thumb" data-do="open"><canvas ari
 
 // Autosaves store the keys, so an upload continues when the dialog closes and reappears when it opens.
 const uploads = new Map();
-let previews = Promise.resolve(); // one at a time, because ten decoded photos can exhaust a phone's memory
 
 const listOf = (form) => form.querySelector(".attachments");
 const rowsOf = (form) => [...(listOf(form)?.children ?? [])];
@@ -91,14 +89,7 @@ function addRow(form, key, alt) {
   upload.addEventListener("change", update);
   update();
   const file = upload.fields?.file;
-  if (file?.type.startsWith("image/")) previews = previews.then(() => drawPreview(row.querySelector("canvas"), file)).catch(() => {});
-}
-
-async function drawPreview(canvas, file) {
-  const bitmap = await decode(file, PREVIEW_WIDTH);
-  if (!bitmap) return;
-  Object.assign(canvas, { width: bitmap.width, height: bitmap.height });
-  canvas.getContext("2d").drawImage(bitmap, 0, 0);
+  if (file?.type.startsWith("image/")) import("./local_previews.js").then(({ drawPreview }) => drawPreview(row.querySelector("canvas"), file), () => {});
 }
 
 function updateRow(row, upload) {
