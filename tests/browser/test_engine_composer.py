@@ -1,0 +1,49 @@
+"""The composer's size and its autosave, in WebKit and Firefox."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.browser.test_engine_flows import ADD_PICTURES, alice, bob, photos  # noqa: F401 fixtures
+from tests.support.engines.members import Member
+from tests.support.engines.tabs import Tab
+
+pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("alice")]
+
+LONG_TEXT = "Seven lines are more than a field shows at first. " * 4
+HIDDEN_HEIGHT = "return arguments[0].scrollHeight - arguments[0].clientHeight"
+
+
+def test_the_composer_is_one_line_and_grows_with_its_text(tab: Tab) -> None:
+    tab.go("/home")
+    assert tab.find(".composer").size["height"] < 70
+
+    field = tab.type("content", LONG_TEXT)
+
+    assert tab.run(HIDDEN_HEIGHT, field) <= 1
+    assert len({choice.location["y"] for choice in tab.list_visible(".choice")}) == 1
+
+
+def test_a_reload_keeps_a_described_photo_and_the_recipients(
+    tab: Tab,
+    bob: Member,  # noqa: F811 the fixture
+    photos: list[Path],  # noqa: F811 the fixture
+) -> None:
+    tab.go("/home")
+    tab.type("content", f"@{bob.username} {LONG_TEXT}")
+    tab.find(".audiences summary").click()
+    tab.find(".audiences button", text="Direct message").click()
+    tab.find(".recipient", text=bob.username)
+    tab.choose_files(ADD_PICTURES, photos[0])
+    tab.find("[data-state=ready]")
+    tab.press("Describe picture 1")
+    tab.type("media_alt", "A red flag")
+
+    tab.reload()
+
+    tab.find(".recipient", text=bob.username)
+    field = tab.find("[name=content]")
+    assert field.get_property("value") == LONG_TEXT
+    assert tab.run(HIDDEN_HEIGHT, field) <= 1
+    tab.press("Describe picture 1")
+    assert tab.find("[name=media_alt]").get_property("value") == "A red flag"
