@@ -40,9 +40,9 @@ _MEGABYTES = {
     "promtool": 100,
     "chromium": 540,
     "whole-chromium": 650,  # the browser with its UI, as opposed to the headless shell
-    "webkit": 700,
-    "xvfb": 250,
-    "firefox": 500,
+    "webkit": 680,
+    "xvfb": 240,
+    "firefox": 570,
     "geckodriver": 10,
     "page-fonts": 30,
     "curl": 10,

@@ -120,8 +120,6 @@ def _write_wrapper(wrapper: Path, root: Path, *, final_root: Path) -> None:
         lines.append('export PATH="$ERL_ROOTDIR/bin:$PATH"')
     if final_root.parent.name in _HELPER_PATHS:
         lines.append(f"cd {shlex.quote(str(final_root / 'usr'))}")
-    for modules in find("usr/lib/*-linux-*/gio/modules"):
-        lines.append(f"export GIO_EXTRA_MODULES={shlex.quote(str(modules))}")
     for plugins in find("usr/lib/*-linux-*/gstreamer-1.0"):
         lines.append(f"export GST_PLUGIN_PATH={shlex.quote(str(plugins))}")
     lines.append(f'exec {shlex.quote(str(candidates[0]))} "$@"\n')

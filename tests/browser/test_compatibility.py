@@ -112,7 +112,9 @@ def test_each_newer_feature_is_listed_with_its_fallback(served_uses: list[Use]) 
 
 
 def test_each_listed_feature_is_in_use(served_uses: list[Use]) -> None:
-    assert list_stale(ALLOWANCES, served_uses) == []
+    stale = [f"{entry.feature} in {entry.files}" for entry in list_stale(ALLOWANCES, served_uses)]
+
+    assert not stale, f"remove these from newer_features.toml: {', '.join(stale)}"
 
 
 @pytest.mark.parametrize(

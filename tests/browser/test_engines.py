@@ -33,6 +33,8 @@ MEASURE_FONTS = """
 
 
 def test_only_the_reduced_webkit_lacks_newer_features(tab: Tab, engine: Engine) -> None:
+    tab.go("/about")
+
     features = tab.run(LIST_FEATURES)
 
     assert features[-2:] == ["has", "at"]

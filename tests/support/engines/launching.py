@@ -39,6 +39,8 @@ PROGRAMS: dict[Engine, tuple[str, ...]] = {
 _SCREEN = "1920x1400x24"
 # The padding of MiniBrowser's toolbar would keep its window at least 447 pixels wide.
 _GTK_STYLES = "button, entry { padding: 0; margin: 0; min-width: 0; border-width: 0; }"
+# GTK aborts if it cannot recognize its own icons, and a minimal system has no MIME database.
+_MIME_MAGIC = b"MIME-Magic\0\n[50:image/png]\n>0=\0\4\x89PNG\n"
 _TOUCH_QUERY = re.compile(rb"\((?:any-)?(?:hover: ?none|pointer: ?coarse)\)")
 _MOUSE_QUERY = re.compile(rb"\((?:any-)?(?:hover(?:: ?hover)?|pointer: ?fine)\)")
 
@@ -176,11 +178,14 @@ def _configure_webkit(launch: Launch, proxy_port: int) -> ArgOptions:
 
 
 def _prepare_gtk(home: Path, theme: Theme) -> dict[str, str]:
-    """Writes GTK's styles, and returns the variables that WebKit needs on a bare X server."""
+    """Writes GTK's files, and returns the variables that WebKit needs on a bare X server."""
     styles = home / ".config/gtk-3.0/gtk.css"
     styles.parent.mkdir(parents=True)
     styles.write_text(_GTK_STYLES)
     styles.with_name("settings.ini").write_text("[Settings]\ngtk-xft-hinting = 0\n")
+    magic = home / ".local/share/mime/magic"
+    magic.parent.mkdir(parents=True)
+    magic.write_bytes(_MIME_MAGIC)
     return {
         "GTK_THEME": "Adwaita:dark" if theme == "dark" else "Adwaita",
         "GSETTINGS_BACKEND": "memory",
