@@ -36,6 +36,13 @@ _HELPER_PATHS = {
     "xvfb": ("usr/bin/Xvfb", rb"(?<=\0)/usr(/bin\0|/share/X11/xkb\0)"),
 }
 
+# WebKit's libraries load plugins from these folders. It cannot start without a driver for EGL.
+_WEBKIT_FOLDERS = {
+    "GST_PLUGIN_PATH": "usr/lib/*-linux-*/gstreamer-1.0",
+    "LIBGL_DRIVERS_PATH": "usr/lib/*-linux-*/dri",
+    "__EGL_VENDOR_LIBRARY_DIRS": "usr/share/glvnd/egl_vendor.d",
+}
+
 
 @contextmanager
 def atomic_folder(folder: Path) -> Iterator[Path]:
@@ -120,8 +127,9 @@ def _write_wrapper(wrapper: Path, root: Path, *, final_root: Path) -> None:
         lines.append('export PATH="$ERL_ROOTDIR/bin:$PATH"')
     if final_root.parent.name in _HELPER_PATHS:
         lines.append(f"cd {shlex.quote(str(final_root / 'usr'))}")
-    for plugins in find("usr/lib/*-linux-*/gstreamer-1.0"):
-        lines.append(f"export GST_PLUGIN_PATH={shlex.quote(str(plugins))}")
+    if final_root.parent.name == "webkit":
+        for variable, pattern in _WEBKIT_FOLDERS.items():
+            lines += [f"export {variable}={shlex.quote(str(path))}" for path in find(pattern)]
     lines.append(f'exec {shlex.quote(str(candidates[0]))} "$@"\n')
     wrapper.write_text("\n".join(lines))
     wrapper.chmod(0o755)
