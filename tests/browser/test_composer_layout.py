@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.test_uploading import choose, press, read_posted, wait_until_ready
+from tests.browser.test_uploading import choose, press, wait_until_ready
 from tests.support.samples.form_files import stripes
 from tests.support.visitors.accessibility import examine
 from tests.support.visitors.browsing import OpenBrowser, Visitor
@@ -132,7 +132,8 @@ def test_the_audience_is_chosen_by_keyboard_in_a_menu(alice: Visitor, shots: Pat
     expect(button).to_be_focused()
     expect(button).to_have_accessible_name("Who can see it: Followers")
     press(form, "Post")
-    assert read_posted(page)["visibility"] == "followers"
+    page.get_by_role("link", name="View").click()
+    expect(page.locator("#focus .audience .i.followers")).to_be_visible()
 
 
 def test_pictures_are_one_row_until_one_is_opened(alice: Visitor, shots: Path) -> None:

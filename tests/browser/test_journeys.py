@@ -291,6 +291,7 @@ def test_a_warning_is_for_one_tweet(open_browser: OpenBrowser) -> None:
     alice = open_browser().register()
     alice.page.goto("/home")
     warning = alice.page.get_by_label("Content warning")
+    alice.page.get_by_label("What is happening?").click()
     alice.page.get_by_title("Content warning").click()
     warning.fill("The end of a film")
 
