@@ -47,3 +47,15 @@ def test_a_reload_keeps_a_described_photo_and_the_recipients(
     assert tab.run(HIDDEN_HEIGHT, field) <= 1
     tab.press("Describe picture 1")
     assert tab.find("[name=media_alt]").get_property("value") == "A red flag"
+
+
+def test_a_post_is_edited_through_its_menu(tab: Tab, alice: Member) -> None:  # noqa: F811 the fixture
+    alice.post("Old")
+    tab.go(f"/@{alice.username}")
+
+    tab.press("More", within="article")
+    tab.press("Edit", within="article")
+    tab.type("content", " and new")
+    tab.press("Save")
+
+    tab.find("article.tweet", text="Old and new")

@@ -13,6 +13,16 @@ function reduce(apis, cssPattern, suffix) {
     }
   }
 
+  // Unlike WebKitGTK, Safari does not focus a pressed button or link, but its nearest focusable ancestor.
+  window.addEventListener("mousedown", (event) => {
+    const control = event.target.closest?.("button, a[href], input[type=checkbox], input[type=radio]");
+    if (!control || control.hasAttribute("tabindex") || event.defaultPrevented) return;
+    event.preventDefault();
+    const ancestor = control.closest("[tabindex]");
+    if (ancestor) ancestor.focus({ preventScroll: true });
+    else document.activeElement.blur();
+  });
+
   // Scripts that ask about CSS get the same answers as the style sheets.
   const misspell = (text) => text.replace(new RegExp(cssPattern, "g"), `$&${suffix}`);
   const { supports } = CSS;

@@ -87,7 +87,8 @@ function startMenus() {
     event.preventDefault();
     navigator.clipboard.writeText(link.href).then(() => toast("Link copied"));
   });
-  document.addEventListener("focusin", (event) => closeOthers(event.target));
+  // Safari gives the focus of a pressed item to an ancestor, which must not close the menu before the click.
+  document.addEventListener("focusin", ({ target }) => target.querySelector(".menu[open]") || closeOthers(target));
   document.addEventListener("toggle", ({ target }) => {
     if (!target.matches("details.menu")) return;
     target.classList.remove("up");
