@@ -216,6 +216,7 @@ def test_likes_edits_and_deletions_show_on_both_pages(open_browser: OpenBrowser)
         open_menu(alice.page, text).get_by_role("link", name="Delete message").click()
         alice.page.locator("dialog").get_by_role("button", name="Delete").click()
         expect(alice.page.locator("#said").get_by_text(text)).to_have_count(0)
+        expect(alice.page.locator("main:focus-within")).to_be_attached()
     say(alice.page, "Again")
     for page in (alice.page, bob.page):
         expect(said(page)).to_have_text(["Again"])

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.test_uploading import choose, press, wait_until_ready
+from tests.browser.test_uploading import allow_refusals, choose, press, wait_until_ready
 from tests.support.samples.form_files import stripes
 from tests.support.visitors.accessibility import examine
 from tests.support.visitors.browsing import OpenBrowser, Visitor
@@ -167,3 +167,60 @@ def test_an_edit_has_the_composers_tools_and_saves_in_the_title_bar(alice: Visit
     save.click()
 
     expect(alice.tweet("Spoiler").locator(".warning")).to_be_visible()
+
+
+def test_a_description_and_a_toast_stay_above_the_keyboard(alice: Visitor) -> None:
+    page, form, height = alice.page, open_dialog(alice.page), 400
+    form.locator("[name=content]").fill(LONG_TEXT)
+    choose(form, *[stripes("red")] * 10)
+    field = open_picture(form, 1)
+
+    page.evaluate(OPEN_KEYBOARD, [height, 0])
+
+    assert edge(field, "bottom") <= edge(form.locator(".tools"), "top")
+    choose(form, stripes("red"))  # a toast refuses the eleventh
+    assert edge(page.locator(".toast"), "bottom") < height
+
+
+def test_a_failed_upload_is_in_view(alice: Visitor) -> None:
+    form = open_dialog(alice.page)
+
+    choose(form, *[stripes("red")] * 3, b"This is text.")
+
+    expect(form.locator(".error")).to_contain_text("JPEG")
+    expect(form.locator(".error")).to_be_in_viewport(ratio=1)
+    allow_refusals(alice)
+
+
+def test_a_turned_phone_shows_the_post_button_and_the_audiences(alice: Visitor) -> None:
+    alice.page.set_viewport_size({"width": 740, "height": 360})
+    expect(alice.explore().page.locator(".side .compose")).to_be_in_viewport(ratio=1)
+    form = open_dialog(alice.page)
+
+    form.locator(".audiences summary").click()
+
+    expect(form.get_by_text("On your profile, by its link")).to_be_in_viewport(ratio=1)
+
+
+def test_the_composer_folds_after_posting(alice: Visitor) -> None:
+    alice.post("Done for today")
+
+    expect(alice.page.locator("main .tools")).to_be_hidden()
+
+
+@pytest.mark.demo
+def test_the_warning_before_a_polls_reset_is_in_view(open_browser: OpenBrowser) -> None:
+    bob = open_browser(viewport=PHONE | {"height": 400}).become("bob")
+    page = bob.page
+    page.goto("/@bob")
+    tweet = bob.tweet("night train")
+    tweet.get_by_label("More").click()
+    tweet.get_by_role("link", name="Edit").click()
+    page.get_by_label("Text").fill(LONG_TEXT)
+    page.get_by_label("Option 3").fill("Home")
+
+    press(page, "Save")
+
+    expect(page.get_by_label("Delete the votes")).to_be_focused()
+    assert edge(page.get_by_role("alert"), "top") >= edge(page.locator("dialog .bar"), "bottom")
+    allow_refusals(bob)

@@ -106,7 +106,7 @@ def test_pictures_are_added_described_ordered_kept_and_posted(alice: Visitor) ->
     assert (tweet["content"], tweet["sensitive"]) == ("", True)
     assert [one["alt"] for one in tweet["media"]] == ["blue", "red", "lime"]
     assert all(is_all(one["alt"], page.request.get(one["url"]).body()) for one in tweet["media"])
-    expect(form.get_by_role("button", name="Post")).to_be_disabled()
+    expect(form.locator(".send .button")).to_be_disabled()
     page.reload()
     expect(form.locator(".attachments li")).to_have_count(0)
 

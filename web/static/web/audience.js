@@ -12,6 +12,7 @@ export function startAudience(form) {
   if (!menu) return;
   select.parentElement.hidden = true;
   menu.hidden = false;
+  menu.addEventListener("toggle", () => menu.open && menu.lastElementChild.scrollIntoView({ block: "nearest" }));
   menu.querySelectorAll("button").forEach((button, index) => button.addEventListener("click", () => {
     select.selectedIndex = index;
     for (const name of ["input", "change"]) select.dispatchEvent(new Event(name, { bubbles: true }));

@@ -203,6 +203,11 @@ function clear(form) {
   setLabel(form);
   updateCounter(form);
   updateDirection(form);
+  // The form folds now, and not under the next press. It stays open after Ctrl+Enter.
+  if (document.activeElement !== form.elements.content) {
+    if (form.contains(document.activeElement)) document.activeElement.blur();
+    form.classList.remove("used");
+  }
   growFields(form);
 }
 

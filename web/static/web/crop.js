@@ -1,5 +1,6 @@
 // Lets the user crop an avatar or a banner. The Save button uploads the file before it sends the form.
-import { decode, showProgress, tooLarge, Upload } from "./uploads.js";
+import { decode } from "./local_previews.js";
+import { showProgress, tooLarge, Upload } from "./uploads.js";
 
 const DECODED_WIDTH = 2000;
 const STEP_FRACTION = 0.05; // an arrow key moves the image by this fraction of the frame

@@ -15,7 +15,11 @@ const SUCCESS_HANDLERS = {
   },
   delete(id) {
     toast(`Your ${nounOf(id)} is deleted`);
+    // The focus has returned to a menu that is about to go. A post leaves a note, but a message leaves nothing.
+    const card = document.getElementById(`t${id}`);
+    const successor = card?.matches(".bubble") ? (card.nextElementSibling ?? card.previousElementSibling) : card;
     handlers.tweet_deleted({ id });
+    (successor ?? document.getElementById("main")).focus({ preventScroll: true });
   },
   policy(id) {
     toast("Your choice is saved");

@@ -8,5 +8,10 @@ function update() {
   style.setProperty("--visible-top", isZoomed ? "" : `${offsetTop}px`);
 }
 
-for (const name of ["resize", "scroll"]) visualViewport.addEventListener(name, update);
+visualViewport.addEventListener("scroll", update);
+visualViewport.addEventListener("resize", () => {
+  update();
+  // The text is left out, because it can be higher than the visible part.
+  if (document.activeElement.matches(".writing ~ form :not([name=content])")) document.activeElement.scrollIntoView({ block: "nearest" });
+});
 update();

@@ -1,9 +1,10 @@
 // Draws a chosen picture while it uploads. The server's preview replaces it afterwards.
-import { decode } from "./uploads.js";
-
 const WIDTH = 640;
 
 let queue = Promise.resolve(); // one at a time, because ten decoded photos can exhaust a phone's memory
+
+// Resolves to undefined if the browser can't read the file. The server may still read it, as with HEIC.
+export const decode = (file, width) => createImageBitmap(file, { resizeWidth: width, resizeQuality: "high" }).catch(() => {});
 
 async function draw(canvas, file) {
   const bitmap = await decode(file, WIDTH);

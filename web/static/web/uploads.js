@@ -104,7 +104,4 @@ export function showProgress(container, { state, note, progress }) {
   line.classList.toggle("error", state === "failed");
 }
 
-// Resolves to undefined if the browser can't read the file. The server may still read it, as with HEIC.
-export const decode = (file, width) => createImageBitmap(file, { resizeWidth: width, resizeQuality: "high" }).catch(() => {});
-
 export const tooLarge = (file, maxBytes) => file.size > maxBytes && `This file is larger than ${maxBytes / 2 ** 20} MB`;
