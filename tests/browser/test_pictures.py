@@ -24,6 +24,7 @@ def test_the_readme_shows_the_product(open_browser: OpenBrowser, shots: Path, na
         page.locator("article.tweet a.when").first.click()
     if name == "phone":
         page.goto("/@bob")
+    page.mouse.move(0, 0)  # nothing is hovered
     page.wait_for_load_state("networkidle")
 
     page.screenshot(path=shots / f"{name}.jpg", type="jpeg", quality=70)
