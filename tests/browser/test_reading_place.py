@@ -83,13 +83,29 @@ def test_changes_above_the_reader_of_a_feed_move_nothing(alice: Visitor, bob: Vi
     alice.tweet("Stroke 5.").get_by_role("link", name="Edit").click()
     alice.page.get_by_role("dialog").get_by_role("textbox").first.fill("Cut down")
     alice.page.get_by_role("button", name="Save").click()
-    expect(bob.tweet("Cut down")).to_be_attached()
+    expect(page.locator("#feed").get_by_text("Cut down")).to_be_attached()
     assert_stays(tweet, top)
 
     page.keyboard.press("n")
     page.locator("dialog textarea").fill("Written in passing")
     page.keyboard.press("Control+Enter")
-    expect(bob.tweet("Written in passing")).to_be_attached()
+    expect(page.locator("#feed").get_by_text("Written in passing")).to_be_attached()
+    assert_stays(tweet, top)
+
+
+def test_closing_a_dialog_does_not_undo_a_correction(alice: Visitor, bob: Visitor) -> None:
+    fill_home(alice, bob)
+    page, tweet = bob.page, bob.tweet("Stroke 3.")
+    top = read(tweet)
+    page.keyboard.press("n")
+    page.locator("dialog textarea").fill("Written meanwhile")
+
+    path = alice.tweet("Stroke 5.").locator("a.when").get_attribute("href")
+    post(alice.page, f"{path}/edit", content="Cut short")
+    expect(page.locator("#feed").get_by_text("Cut short")).to_be_attached()
+    page.keyboard.press("Control+Enter")
+
+    expect(page.locator("#feed").get_by_text("Written meanwhile")).to_be_attached()
     assert_stays(tweet, top)
 
 

@@ -13,14 +13,16 @@ function findAnchor(parent, line) {
 function keepPlace(scroller, content) {
   const isPage = scroller === document.scrollingElement;
   let anchor, anchorTop, scrollTop;
+  let shiftUnderDialog = 0;
 
   function update() {
     // A replaced element, such as a row of the list of chats, is found by its id.
     const element = anchor?.id ? document.getElementById(anchor.id) : anchor;
-    // If the position has changed, then the reader, a script or the browser's own anchoring has chosen the place.
-    if (element?.getClientRects().length && scroller.scrollTop === scrollTop) {
-      const shift = Math.round(element.getBoundingClientRect().top - anchorTop);
-      if (shift) scroller.scrollTop += shift;
+    if (element?.getClientRects().length) {
+      const shift = Math.round(element.getBoundingClientRect().top + scroller.scrollTop - anchorTop - scrollTop);
+      if (isPage && history.state?.dialog) shiftUnderDialog += shift;
+      // If the position has changed, then the reader, a script or the browser's own anchoring has chosen the place.
+      if (shift && scroller.scrollTop === scrollTop) scroller.scrollTop += shift;
     }
     scrollTop = scroller.scrollTop;
     const line = (isPage ? 0 : scroller.getBoundingClientRect().top) + READING_LINE_PIXELS;
@@ -30,6 +32,12 @@ function keepPlace(scroller, content) {
 
   update();
   (isPage ? window : scroller).addEventListener("scroll", update);
+  // Closing the dialog goes back in the history, which then restores the position from before these corrections.
+  window.addEventListener("popstate", () => setTimeout(() => {
+    if (shiftUnderDialog) scroller.scrollTop += shiftUnderDialog;
+    shiftUnderDialog = 0;
+    update();
+  }));
   new MutationObserver(update).observe(content, { childList: true, subtree: true });
   const resizeObserver = new ResizeObserver(update);
   for (const element of [scroller, content]) resizeObserver.observe(element);
