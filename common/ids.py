@@ -1,11 +1,12 @@
 """Ids: 64-bit integers that sort by time and are generated without a central server.
 
 An id has 41 bits of milliseconds since 2020-01-01 UTC and 22 random bits. The ids of one process
-ascend. A primary key keeps them unique; `common.database.transactions.with_new_id` retries with
-another id. Outside Python an id is a decimal string, because JavaScript's integers are exact up to
-2**53 only.
+ascend, unless the clock goes back by more than `MAX_CLOCK_STEP_SECONDS`. A primary key keeps them
+unique; `common.database.transactions.with_new_id` retries with another id. Outside Python an id is
+a decimal string, because JavaScript's integers are exact up to 2**53 only.
 """
 
+import logging
 import random
 import re
 import threading
@@ -29,6 +30,12 @@ ID_PATTERN = r"[1-9][0-9]{0,18}"
 # An all-digit username has at most this many digits. A longer number in a URL is an id.
 MAX_USERNAME_DIGITS = 15
 
+# If the clock goes back by up to this much, ids wait for it, and still ascend. After a larger step
+# they follow it, because the time of a post is read from its id.
+MAX_CLOCK_STEP_SECONDS = 60
+
+log = logging.getLogger(__name__)
+
 _ID_REGEX = re.compile(ID_PATTERN)
 _lock = threading.Lock()
 _last_id = 0
@@ -37,8 +44,7 @@ _last_id = 0
 def new_id(*, after: int = 0) -> int:
     """Returns a new id that is greater than `after`.
 
-    The ids of one process ascend, with one exception: an `after` from a machine whose clock is
-    ahead increases only this id, not later ids.
+    An `after` from a clock that is ahead, or was, increases only this id and not later ids.
     """
     global _last_id
     with _lock:
@@ -49,7 +55,13 @@ def new_id(*, after: int = 0) -> int:
 def _id_after_last() -> int:
     now_ms = time.time_ns() // 1_000_000
     candidate = ((now_ms - EPOCH_MS) << RANDOM_BITS) | _random_bits(RANDOM_BITS)
-    return candidate if candidate > _last_id else _next(_last_id)
+    if candidate > _last_id:
+        return candidate
+    step_seconds = ((_last_id - candidate) >> RANDOM_BITS) / 1000
+    if step_seconds <= MAX_CLOCK_STEP_SECONDS:
+        return _next(_last_id)
+    log.warning("the clock went back by %.0f s, so new ids are below earlier ones", step_seconds)
+    return candidate
 
 
 def _next(id: int) -> int:

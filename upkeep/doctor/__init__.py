@@ -12,6 +12,7 @@ from elasticsearch import TransportError
 from common.errors import one_line
 from upkeep.doctor.administrators import check_administrators
 from upkeep.doctor.backups import check_backups
+from upkeep.doctor.clock import check_future_posts
 from upkeep.doctor.configuration import check_restore, check_secrets, check_settings
 from upkeep.doctor.databases import check_database
 from upkeep.doctor.demo import check_demo_accounts
@@ -49,6 +50,7 @@ def run_checks() -> Iterator[Finding]:
         "grpc": check_grpc,
         "hosts": check_processes,
         "server": check_server,
+        "clock": check_future_posts,
         "members only": check_members_only,
         "administrator": check_administrators,
         "second factor": check_factors,

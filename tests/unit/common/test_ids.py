@@ -1,4 +1,6 @@
+import time
 from datetime import UTC, datetime, timedelta
+from types import SimpleNamespace
 
 import pytest
 from django.db import IntegrityError
@@ -9,7 +11,8 @@ from accounts.models import User
 from common import ids
 from common.database import transactions
 from common.database.transactions import with_new_id
-from tests.support.factories import UserFactory
+from tests.support.factories import TweetFactory, UserFactory
+from upkeep.doctor.clock import check_future_posts
 
 
 def test_an_id_holds_its_creation_time():
@@ -35,6 +38,34 @@ def test_an_id_after_a_future_one_does_not_raise_later_ids():
     ahead = ids.first_id_at(datetime.now(UTC) + timedelta(hours=1))
     assert ahead < ids.new_id(after=ahead) < ahead + 2**ids.RANDOM_BITS
     assert ids.new_id() < ahead
+
+
+@pytest.mark.parametrize(("seconds", "ascends"), [(59, True), (7200, False)])
+def test_ids_follow_only_a_large_step_back_of_the_clock(monkeypatch, caplog, seconds, ascends):
+    monkeypatch.setattr(ids, "_last_id", 0)
+    with monkeypatch.context() as patch:
+        clock = SimpleNamespace(time_ns=lambda: time.time_ns() + seconds * 10**9)
+        patch.setattr(ids, "time", clock)
+        future_id = ids.new_id()
+
+    first_id, second_id = ids.new_id(), ids.new_id()
+
+    assert first_id < second_id
+    assert (future_id < first_id) is ascends
+    assert ascends or ids.created_at(second_id) <= datetime.now(UTC)
+    assert caplog.text.count("the clock went back by 7200 s") == (0 if ascends else 1)
+    assert ids.new_id(after=future_id) > future_id
+
+
+def test_doctor_names_a_post_from_the_future(alice):
+    TweetFactory.create(user_id=alice.id)
+    assert list(check_future_posts()) == []
+    future_id = ids.first_id_at(datetime.now(UTC) + timedelta(hours=2))
+    TweetFactory.create(id=future_id, user_id=alice.id)
+
+    [finding] = check_future_posts()
+
+    assert finding.text.endswith(f": /t/{future_id}")
 
 
 def test_ids_fit_63_bits_until_2089():
