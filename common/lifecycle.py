@@ -6,8 +6,15 @@ load balancer sends its requests elsewhere.
 
 import mmap
 import os
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 
-KILL_AFTER_SECONDS = 15  # how long a stopping server may take to finish its requests
+KILL_AFTER_SECONDS = 15  # how long a stopping server may take to finish its work
+
+# A server of one process calls these when its last request has ended. They finish background work.
+before_exit: list[Callable[[], None]] = []
+# It calls these instead when its time is up. They release the leases of unfinished work.
+before_giving_up: list[Callable[[], object]] = []
 
 _flag = mmap.mmap(-1, 1)
 # The first descriptor is readable while the flag is set, so an event loop can wait for it.
@@ -26,3 +33,13 @@ def mark_stopping(stopping: bool = True) -> None:
 
 def is_stopping() -> bool:
     return bool(_flag[0])
+
+
+@contextmanager
+def releasing_if_given_up(release: Callable[[], object]) -> Iterator[None]:
+    """Has `release` called from another thread if the server must exit before the block ends."""
+    before_giving_up.append(release)
+    try:
+        yield
+    finally:
+        before_giving_up.remove(release)

@@ -2,9 +2,11 @@
 
 import atexit
 import threading
+from functools import partial
 
 from django.conf import settings
 
+from common import lifecycle
 from common.jobs import collect_jobs
 from messaging import periodic, relay
 from messaging.broker import broker
@@ -19,10 +21,16 @@ def start() -> None:
     ]
     jobs = collect_jobs(*settings.SERVICES)
     periodic.preload(*jobs.relay, *jobs.worker)
-    threading.Thread(target=relay.run, args=(stop,), name="relay", daemon=True).start()
-    for worker in served_workers:
-        threading.Thread(
-            target=broker().consume, args=(worker, stop), name=worker.queue, daemon=True
-        ).start()
-    for path in jobs.worker:
-        threading.Thread(target=periodic.run, args=(path, stop), daemon=True).start()
+    loops = {"relay": partial(relay.run, stop)}
+    loops |= {worker.queue: partial(broker().consume, worker, stop) for worker in served_workers}
+    loops |= {path: partial(periodic.run, path, stop) for path in jobs.worker}
+    threads = [threading.Thread(target=run, name=name, daemon=True) for name, run in loops.items()]
+    for thread in threads:
+        thread.start()
+
+    def stop_and_wait() -> None:
+        stop.set()
+        for thread in threads:
+            thread.join()
+
+    lifecycle.before_exit.append(stop_and_wait)

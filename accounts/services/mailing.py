@@ -6,6 +6,7 @@ the mail server.
 
 from collections.abc import Callable
 from datetime import datetime, timedelta
+from functools import partial
 from typing import TypeVar
 
 from django.conf import settings
@@ -15,6 +16,7 @@ from accounts.mail import broadcast, texts
 from accounts.mail.delivery import Outcome
 from accounts.models import LastUnreadMail, QueuedMail, ResetRequest, User
 from accounts.selectors.auth.identities import find_expired_ids
+from common import lifecycle
 from common.database.transactions import atomic, prune
 from common.errors import TooMany
 from common.http.throttling import count_ip_address, count_owner
@@ -121,11 +123,14 @@ def send_due(model: type[Queued], send: Callable[[Queued], Outcome]) -> None:
     """
     due_rows = model.objects.filter(try_at__lte=timezone.now()).order_by("try_at")
     for row in due_rows[:_BATCH_SIZE]:
+        if lifecycle.is_stopping():
+            return
         queryset = model.objects.filter(pk=row.pk)
         if not queryset.filter(try_at=row.try_at).update(try_at=timezone.now() + _LEASE_DURATION):
             continue
         try:
-            outcome = send(row)
+            with lifecycle.releasing_if_given_up(partial(queryset.update, try_at=row.try_at)):
+                outcome = send(row)
         except Exception:
             queryset.update(try_at=_choose_next_try(row))
             raise

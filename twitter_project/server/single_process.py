@@ -7,6 +7,7 @@ Python writes to the objects that it reads, so the worker would copy most pages 
 import asyncio
 import os
 import signal
+from threading import Thread
 from types import FrameType
 from typing import Any
 
@@ -16,6 +17,8 @@ from common import lifecycle
 from common.stop_signals import STOP_SIGNALS
 from twitter_project.server import asgi_server
 from twitter_project.server.asgi_handler import Handler
+
+_RELEASE_SECONDS = 2.0
 
 
 class DrainingServer(asgi_server.Server):
@@ -44,18 +47,34 @@ def load(threads: int, drain_seconds: float) -> DrainingServer:
     finished. Before and after that time, there are no requests to wait for.
     """
     for number in STOP_SIGNALS:
-        signal.signal(number, _exit)
+        signal.signal(number, _finish)
     signal.signal(signal.SIGALRM, _give_up)
     signal.signal(signal.SIGHUP, lambda *_: None)  # like granian, it survives a hang-up
     application = import_string("twitter_project.wsgi.application")
     return DrainingServer(Handler(application, threads), drain_seconds)
 
 
-def _give_up(*_: object) -> None:
-    os.write(2, b"The server took too long to stop, and has dropped its unfinished requests.\n")
+def _finish(*_: object) -> None:
+    """Lets the background work finish, in the time that the requests have left."""
+    if not signal.getitimer(signal.ITIMER_REAL)[0]:
+        signal.setitimer(signal.ITIMER_REAL, lifecycle.KILL_AFTER_SECONDS)
+    lifecycle.mark_stopping()
+    for finish in lifecycle.before_exit:
+        finish()
     _exit()
 
 
-def _exit(*_: object) -> None:
+def _give_up(*_: object) -> None:
+    os.write(2, b"The server took too long to stop, and has dropped its unfinished work.\n")
+    # Each gets a thread, because Django refuses queries beside an event loop, and they may hang.
+    threads = [Thread(target=release) for release in tuple(lifecycle.before_giving_up)]
+    for thread in threads:
+        thread.start()
+    for thread in threads:
+        thread.join(_RELEASE_SECONDS)
+    _exit()
+
+
+def _exit() -> None:
     """Skips Python's clean-up, which waits for thread pools and breaks the background threads."""
     os._exit(0)
