@@ -1,6 +1,5 @@
 """Tails the live-update log, a Redis stream, from a thread."""
 
-import logging
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -9,14 +8,13 @@ from typing import Any
 
 import redis
 
-from common.errors import OUTAGES
+from common.errors import OUTAGES, Unavailable
 from common.live import keys
 from common.live.log import EXPIRY_SECONDS, Record, decode, new_epoch
 from common.redis.nodes import NodeConnection, nodes, pack
 from common.redis.scripts import Script, read_script
-from common.resilience.backoff import waits
 from live.positions import START, Position
-from messaging import loop_health
+from messaging.loops import Loop
 
 LOOP_NAME = "live_log"  # this loop's name in `messaging.loop_health`
 
@@ -27,8 +25,6 @@ _BATCH_SIZE = 1000  # records in a batch
 
 _OPEN_SCRIPT = Script(read_script("common.live/open"))
 _RUN_ID_PREFIX = b"run_id:"
-
-log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,7 +45,7 @@ def tail(stop: threading.Event) -> Iterator[Batch]:
     The first batches have all retained records. It waits during an outage of Redis.
     """
     position = START
-    pauses = waits(maximum=1.0)
+    loop = Loop(LOOP_NAME, stop.wait, longest_pause=1.0)
     while not stop.is_set():
         try:
             with nodes().find(keys.LOG).connection() as connection:
@@ -59,16 +55,13 @@ def tail(stop: threading.Event) -> Iterator[Batch]:
                     wakeup = batch.wakeup or wakeup
                     if batch.records:
                         position = batch.records[-1][0]
-                    pauses = waits(maximum=1.0)
-                    loop_health.mark(LOOP_NAME, up=True)
+                    loop.succeed()
                     if batch != idle_batch:
                         yield batch
                     idle_batch = replace(batch, records=[], wakeup=None, has_gap=False)
-        except (*OUTAGES, redis.ResponseError) as error:
-            loop_health.mark(LOOP_NAME, up=False)
-            pause = next(pauses)
-            log.warning("live updates wait for Redis, retrying in %.1f s: %s", pause, error)
-            stop.wait(pause)
+        except Exception as error:
+            # A cluster refuses commands while its slots move.
+            loop.fail(Unavailable(str(error)) if isinstance(error, redis.ResponseError) else error)
             with suppress(*OUTAGES):
                 nodes().refresh(is_contradicted=True)
 

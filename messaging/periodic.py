@@ -2,10 +2,10 @@
 
 The relay or a worker runs each in a thread of its own, so that none waits for the broker or for
 another function. Each is called at the start, and then as its decorators say. A function that
-raises an error or returns a true value is unfinished, and is called again after a tick.
+returns a true value is unfinished, and is called again after a tick. One that raises an error is
+called again after a pause (`messaging.loops`).
 """
 
-import logging
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
@@ -16,8 +16,7 @@ from django.db import close_old_connections, connections
 from django.db.models import QuerySet
 from django.utils.module_loading import import_string
 
-from common.errors import OUTAGES, Unavailable
-from messaging import loop_health
+from messaging.loops import Loop
 from messaging.watcher import watching
 from messaging.watches import FAST_TICK_SECONDS, TICK_SECONDS, Now, Watch
 
@@ -25,8 +24,7 @@ from messaging.watches import FAST_TICK_SECONDS, TICK_SECONDS, Now, Watch
 IDLE_SECONDS = 24 * 3600.0
 # The period of functions that set gauges. Nobody can read these without the monitoring port.
 GAUGE_SECONDS = 60.0 if settings.MONITOR_LISTEN else IDLE_SECONDS
-
-log = logging.getLogger(__name__)
+_LONGEST_PAUSE_SECONDS = 10.0  # after an error
 
 F = TypeVar("F", bound=Callable[[], object])
 WorkQuery: TypeAlias = Callable[[Now], QuerySet[Any]]
@@ -85,30 +83,18 @@ def run(path: str, stop: threading.Event) -> None:
     function = import_string(path)
     tick_seconds = FAST_TICK_SECONDS if function in _high_frequency_functions else TICK_SECONDS
     period = _periods.get(function, IDLE_SECONDS)
-    woken = threading.Event()
+    name, woken = path.rpartition(".")[2], threading.Event()
+    loop = Loop(name, stop.wait, first_pause=tick_seconds, longest_pause=_LONGEST_PAUSE_SECONDS)
     with ExitStack() as stack:
         if queries := list_work(path):
             watch = Watch(*queries)
             stack.enter_context(watching(watch, woken.set, stop, tick_seconds=tick_seconds))
         while not stop.is_set():
-            is_unfinished = _call(function, path)
+            with loop.attempt():
+                close_old_connections()
+                is_unfinished = function()
+            if loop.has_failed:
+                continue
             if (woken if queries else stop).wait(tick_seconds if is_unfinished else period):
                 woken.clear()
     connections.close_all()
-
-
-def _call(function: Callable[[], object], path: str) -> bool:
-    """Calls the function, and reports its health. Returns whether it is unfinished."""
-    loop = path.rpartition(".")[2]
-    try:
-        close_old_connections()
-        is_unfinished = bool(function())
-    except (Unavailable, *OUTAGES) as error:
-        log.warning("%s: a server is down, retrying: %s", path, error)
-    except Exception:  # the relay must continue to publish
-        log.exception("%s failed", path)
-    else:
-        loop_health.mark(loop, up=True)
-        return is_unfinished
-    loop_health.mark(loop, up=False)
-    return True

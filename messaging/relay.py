@@ -8,8 +8,8 @@ import logging
 import threading
 import time
 from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
-from contextlib import AbstractContextManager, ExitStack
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import asdict, replace
 from datetime import datetime
 from functools import partial
@@ -21,14 +21,13 @@ from django.db import close_old_connections, connections, transaction
 from django.utils import timezone
 
 from common.database.transactions import aliases
-from common.errors import OUTAGES, Unavailable
 from common.jobs import collect_jobs
 from common.observability import tracing
 from common.observability.metrics import OUTBOX_PUBLISHED
-from common.resilience.backoff import waits
 from messaging import loop_health, periodic, wakeup
 from messaging.backends.in_process import InProcessBroker
 from messaging.broker import Broker, Message, broker
+from messaging.loops import Loop
 from messaging.models import OutboxEvent, RefusedMessage
 from messaging.pruning import prune_batch
 from messaging.watcher import watching
@@ -198,23 +197,20 @@ def _relay(
 ) -> None:
     """Relays one database's outbox and prunes its old rows, until `stop` is set.
 
-    It retries after outages of the broker or the database. All relay threads share
-    `down_databases`.
+    All relay threads share `down_databases`, because the relay is up only if none of them fails.
     """
     target_broker = broker()
-    pauses = waits()
+    loop = Loop(f"{loop_health.RELAY}-{using}", stop.wait)
     has_work = True
     declare_at = retry_at = prune_at = time.monotonic()
     while not stop.is_set():
-        try:
+        with loop.attempt(), _reporting_health(using, down_databases):
             close_old_connections()
             if time.monotonic() >= declare_at:
                 target_broker.declare(list(workers().values()))
                 declare_at = time.monotonic() + DECLARE_SECONDS
             relayed_count = relay_batch(using, target_broker) if has_work else 0
             may_have_more = relayed_count == BATCH_SIZE
-            down_databases.discard(using)
-            loop_health.mark(loop_health.RELAY, up=not down_databases)
             if has_work and time.monotonic() >= retry_at:
                 accepted_count = publish_refused(using, target_broker)
                 may_have_more |= accepted_count > 0
@@ -227,24 +223,28 @@ def _relay(
                     prune_at = time.monotonic() + (
                         PRUNE_BATCH_SECONDS if pruned_count else PRUNE_SECONDS
                     )
-            if relayed_count >= BUSY_BATCH_SIZE and not may_have_more:
-                stop.wait(GATHER_SECONDS)
-            idle_seconds = 0.0 if may_have_more else min(declare_at, prune_at) - time.monotonic()
-            # An event that the batch missed wakes this thread after its commit.
-            if is_woken := woken.wait(idle_seconds):
-                woken.clear()
-            has_work = is_woken or may_have_more
-            pauses = waits()
-        except (Unavailable, *OUTAGES) as error:
-            pause = next(pauses)
-            log.warning(
-                "could not relay the outbox of database %s, retrying in %.1f s: %s",
-                using, pause, error,
-            )  # fmt: skip
-            down_databases.add(using)
-            loop_health.mark(loop_health.RELAY, up=False)
+        if loop.has_failed:
             has_work = True
-            stop.wait(pause)
+            continue
+        if relayed_count >= BUSY_BATCH_SIZE and not may_have_more:
+            stop.wait(GATHER_SECONDS)
+        idle_seconds = 0.0 if may_have_more else min(declare_at, prune_at) - time.monotonic()
+        # An event that the batch missed wakes this thread after its commit.
+        if is_woken := woken.wait(idle_seconds):
+            woken.clear()
+        has_work = is_woken or may_have_more
+
+
+@contextmanager
+def _reporting_health(using: str, down_databases: set[str]) -> Iterator[None]:
+    try:
+        yield
+        down_databases.discard(using)
+    except Exception:
+        down_databases.add(using)
+        raise
+    finally:
+        loop_health.mark(loop_health.RELAY, up=not down_databases)
 
 
 def _mark_published(using: str, ids: Iterable[str]) -> None:

@@ -9,7 +9,6 @@ thread for each database checks their watches, and wakes those that have work. I
 - and every `POLL_SECONDS`, in case a wake-up was lost.
 """
 
-import logging
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
@@ -19,9 +18,9 @@ from functools import partial
 
 from django.db import Error, connections
 
-from common.errors import OUTAGES
-from messaging import wakeup, watches
+from messaging import failure_log, wakeup, watches
 from messaging.listening import Listener
+from messaging.loops import Loop
 from messaging.watches import FAST_TICK_SECONDS, State, Watch, next_tick
 
 POLL_SECONDS = 30.0
@@ -32,11 +31,9 @@ _FAST_PAUSE_SECONDS = 0.05
 # that its work gathers into batches.
 _BUSY_CHECKS = 3
 
-log = logging.getLogger(__name__)
-
 
 @dataclass(eq=False, kw_only=True)
-class _Loop:
+class _Sleeper:
     watch: Watch
     wake: Callable[[], None]
     tick_seconds: float
@@ -67,23 +64,25 @@ class _Loop:
 
 class _Watcher:
     def __init__(self, using: str, stop: threading.Event) -> None:
-        self.loops: list[_Loop] = []
+        self.loops: list[_Sleeper] = []
         self.listener = Listener(using)
         self._using, self._stop = using, stop
         threading.Thread(target=self._run, name=f"watcher-{using}", daemon=True).start()
         threading.Thread(target=self._wait_for_stop, name="watcher-stop", daemon=True).start()
 
-    def mark_changed(self, loop: _Loop) -> None:
+    def mark_changed(self, loop: _Sleeper) -> None:
         if not loop.is_changed:
             loop.is_changed = True
             self.listener.interrupt()
 
     def _run(self) -> None:
+        own_loop = Loop(f"watcher-{self._using}", self._stop.wait)
         while not self._stop.is_set():
-            self._wait(self.loops.copy())
-            now = time.monotonic()
-            if due_loops := [loop for loop in self.loops.copy() if loop.due_at <= now]:
-                self._check(due_loops)
+            with own_loop.attempt():
+                self._wait(self.loops.copy())
+                now = time.monotonic()
+                if due_loops := [loop for loop in self.loops.copy() if loop.due_at <= now]:
+                    self._check(due_loops)
         self.listener.close()
         connections.close_all()
 
@@ -94,7 +93,7 @@ class _Watcher:
         self.listener.interrupt()
         self._wake_all()
 
-    def _wait(self, loops: Sequence[_Loop]) -> None:
+    def _wait(self, loops: Sequence[_Sleeper]) -> None:
         topics = {topic for loop in loops for topic in (*loop.watch.tables, loop.topic) if topic}
         now = time.monotonic()
         seconds = min((loop.due_at - now for loop in loops), default=POLL_SECONDS)
@@ -110,17 +109,19 @@ class _Watcher:
             if woken_topics and loop.topic in woken_topics:
                 loop.wake()
 
-    def _check(self, loops: Sequence[_Loop]) -> None:
+    def _check(self, loops: Sequence[_Sleeper]) -> None:
         for loop in loops:
             loop.is_changed = False  # before the statement, which may miss a later commit
+        name = f"the check for work in database {self._using}"
         try:
             with self._waking_all_while_slow():
                 states = watches.check([loop.watch for loop in loops], ahead_seconds=POLL_SECONDS)
-        except Exception as error:  # wake the loops, so that each reports an outage itself
-            if not isinstance(error, OUTAGES):
-                log.warning("could not check for work in database %s: %s", self._using, error)
+        except Exception as error:  # wake the loops, so that only those with the problem wait
+            failure_log.record_failure(name, error)
             connections[self._using].close()
             states = [State(has_work=True)] * len(loops)
+        else:
+            failure_log.record_success(name)
         now = time.monotonic()
         for loop, state in zip(loops, states, strict=True):
             loop.update(state, now)
@@ -164,7 +165,7 @@ def watching(
     it first sleeps.
     """
     now = time.monotonic()
-    loop = _Loop(
+    loop = _Sleeper(
         watch=watch,
         wake=wake,
         tick_seconds=tick_seconds,

@@ -26,6 +26,7 @@ from common.redis.buckets import token_buckets
 from common.redis.client import redis_client
 from common.site import members_only, profile
 from deploy.local import claims
+from messaging import failure_log
 from messaging.broker import broker, dead_queue
 from messaging.models import SiteId
 from messaging.pairing import databases, storage
@@ -132,8 +133,9 @@ def pytest_sessionfinish() -> None:
 
 
 def pytest_runtest_setup() -> None:
-    """Clears the cached site profile, and the deadline that wsgi.py or a worker has set."""
+    """Clears the cached site profile, and the deadline and failures of an earlier test's loops."""
     deadlines.set_for_process(None)
+    failure_log.reset()
     profile.invalidate()
 
 

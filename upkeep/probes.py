@@ -30,6 +30,7 @@ from common.redis.client import single_use_client
 from common.redis.cluster_state import read_state
 from grpc_services.channels import channel
 from grpc_services.servers import GRPC_SERVICE_NAMES
+from messaging import failure_log
 from messaging.broker import broker, dead_queue
 from messaging.worker import workers
 
@@ -224,11 +225,13 @@ def embedded_search() -> None:
 
 
 def embedded_broker() -> None:
-    """Raises if the embedded broker exists twice, or has dead letters.
+    """Raises if the embedded broker exists twice, has dead letters, or has a failing loop.
 
     Only our own code publishes to this broker, so a dead letter means that something is broken.
     """
     _require_one("broker")
+    if broken_loops := failure_log.list_broken_loops():
+        raise RuntimeError(f"these loops fail: {', '.join(broken_loops)}")
     close_old_connections()
     for worker in workers().values():
         if broker().depth(dead_queue(worker.queue)):

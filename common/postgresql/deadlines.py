@@ -30,6 +30,16 @@ def seconds() -> float | None:
 
 
 @contextmanager
+def at_least(seconds: float) -> Iterator[None]:
+    """Extends the process's deadline for the block. A web process does so for background work."""
+    token = _block_deadline.set(_process_deadline and max(_process_deadline, seconds))
+    try:
+        yield
+    finally:
+        _block_deadline.reset(token)
+
+
+@contextmanager
 def while_connecting() -> Iterator[None]:
     """Sets the deadline for opening or checking a connection."""
     limit = _CONNECT_SECONDS

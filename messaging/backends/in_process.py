@@ -5,7 +5,6 @@ It works in one process only, because a `threading.Event` wakes the consumers. A
 keeps up also gets its messages in memory, so it queries the database only to delete them.
 """
 
-import logging
 import threading
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -20,10 +19,9 @@ from common import embedded_backends
 from common.database.queries import fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import alias, execute, on_commit
-from common.errors import OUTAGES, Unavailable
-from common.resilience.backoff import waits
-from messaging import loop_health, wakeup
+from messaging import wakeup
 from messaging.broker import Message, dead_queue
+from messaging.loops import Loop
 from messaging.models import QueuedMessage
 from messaging.watcher import watching
 from messaging.watches import TICK_SECONDS, Watch
@@ -56,8 +54,6 @@ _DELETE_SQL = "DELETE FROM messaging_queuedmessage WHERE id IN ({rows})"
 # With this suffix, the commit does not wait for the disk. If a crash loses the deletion, the
 # messages are handled again.
 _WITHOUT_FLUSH_SQL = " RETURNING set_config('synchronous_commit', 'off', true)"
-
-log = logging.getLogger(__name__)
 
 
 class _Arrivals:
@@ -138,7 +134,7 @@ class InProcessBroker:
             self._consume(worker, stop)
 
     def _consume(self, worker: Worker, stop: threading.Event) -> None:
-        pauses = waits()
+        loop = Loop(worker.queue, stop.wait)
         arrivals = self._arrivals_in(worker.queue)
         arrivals.announce()
         newest_tag = 0
@@ -146,23 +142,15 @@ class InProcessBroker:
             deliveries = arrivals.take(stop)[: worker.batch]
             if stop.is_set():
                 return
-            try:
+            with loop.attempt():
                 close_old_connections()
                 # A read of the table may have found the messages before they were announced.
                 if not deliveries or deliveries[0].tag <= newest_tag:
                     deliveries = _read_batch(worker)
                 newest_tag = max([newest_tag, *(delivery.tag for delivery in deliveries)])
                 _handle(worker, deliveries)
-                if len(deliveries) == worker.batch:
-                    arrivals.announce()
-                loop_health.mark(worker.queue, up=True)
-                pauses = waits()
-            except (Unavailable, *OUTAGES) as error:
+            if loop.has_failed or len(deliveries) == worker.batch:
                 arrivals.announce()
-                loop_health.mark(worker.queue, up=False)
-                pause = next(pauses)
-                log.warning("%s: retrying in %.1f s: %s", worker.queue, pause, error)
-                stop.wait(pause)
 
     def depth(self, queue: str) -> int:
         return self._queue(queue).count()

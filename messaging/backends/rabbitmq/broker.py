@@ -12,8 +12,6 @@ from pika.exceptions import AMQPConnectionError, AMQPError
 
 from common.batches import batched
 from common.errors import Unavailable
-from common.resilience.backoff import waits
-from messaging import loop_health
 from messaging.backends.rabbitmq.connections import connect, reason, url_parameters
 from messaging.backends.rabbitmq.consumer import Consumer, Heartbeats
 from messaging.backends.rabbitmq.messages import count_returns, read_delivery, read_message
@@ -25,6 +23,7 @@ from messaging.backends.rabbitmq.queues import (
     get_messages,
 )
 from messaging.broker import EXCHANGE, Message, dead_queue
+from messaging.loops import Loop
 from messaging.worker import BATCH_SIZE, Worker, workers
 
 # RabbitMQ keeps giving messages to the consumer of a dead host until it has missed two heartbeats.
@@ -118,7 +117,7 @@ class RabbitMQBroker:
             self.close()
 
     def _consume(self, worker: Worker, stop: threading.Event) -> None:
-        pauses = waits()
+        loop = Loop(worker.queue, stop.wait)
         while not stop.is_set():
             try:
                 with (
@@ -126,21 +125,14 @@ class RabbitMQBroker:
                     Heartbeats(connection, every_seconds=HEARTBEAT_SECONDS / 4) as heartbeats,
                 ):
                     consumer = Consumer(connection, heartbeats, worker, stop, self.publish)
-                    pauses = waits()
-                    loop_health.mark(worker.queue, up=True)
+                    loop.succeed()
                     while not stop.is_set():
-                        if consumer.step():
-                            pauses = waits()
+                        consumer.step()
+            # Any other error ends the process. Reconnecting at once would use up the delivery limit
+            # of all prefetched messages.
             except AMQPError as error:
-                loop_health.mark(worker.queue, up=False)
-                if stop.is_set():
-                    return
-                pause = next(pauses)
-                log.warning(
-                    "%s: RabbitMQ is down, retrying in %.1f s: %s",
-                    worker.queue, pause, reason(error),
-                )  # fmt: skip
-                stop.wait(pause)
+                if not stop.is_set():
+                    loop.fail(Unavailable(f"RabbitMQ is down: {reason(error)}"))
 
     def depth(self, queue: str) -> int:
         return self._call(

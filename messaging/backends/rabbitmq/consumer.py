@@ -15,12 +15,11 @@ from pika.exceptions import AMQPConnectionError, AMQPError
 from pika.spec import Basic, BasicProperties
 
 from common.errors import OUTAGES, Unavailable
-from common.resilience.backoff import waits
-from messaging import loop_health
 from messaging.backends.rabbitmq.connections import reason
 from messaging.backends.rabbitmq.messages import make_message, read_delivery
 from messaging.backends.rabbitmq.queues import acknowledge, declare_queue
 from messaging.broker import EXCHANGE, Message, aside_queue
+from messaging.loops import Loop
 from messaging.worker import Delivery, PartlyUnavailable, Worker
 
 # A consumer prefetches at most this many messages and batches. Other consumers handle the rest.
@@ -95,6 +94,7 @@ class Consumer:
         self._worker = worker
         self._stop = stop
         self._publish = publish
+        self._loop = Loop(worker.queue, self._wait)
         self._inbox: deque[Delivery] = deque()
         self._channel = connection.channel()
         self._channel.exchange_declare(EXCHANGE, exchange_type="topic", durable=True)
@@ -113,24 +113,20 @@ class Consumer:
         batch = [self._inbox.popleft() for _ in range(min(len(self._inbox), self._worker.batch))]
         if not batch:
             return False
-        queue = self._worker.queue
-        for pause in waits():
+        while True:
             close_old_connections()  # Django does this only around HTTP requests
             try:
                 with self._heartbeats.in_background():
                     dead_tags = self._process(batch)
             except (Unavailable, *OUTAGES) as error:
-                loop_health.mark(queue, up=False)
-                log.warning("%s: retrying in %.1f s: %s", queue, pause, error)
-                self._wait(pause)
+                self._loop.fail(error)
                 if self._stop.is_set():
                     return False  # RabbitMQ requeues the batch when the connection closes
                 batch = [replace(delivery, is_repeated=True) for delivery in batch]
             else:
                 acknowledge(self._channel, batch, dead_tags)
-                loop_health.mark(queue, up=True)
-                break
-        return True
+                self._loop.succeed()
+                return True
 
     def _process(self, batch: Sequence[Delivery]) -> set[int]:
         """Handles the batch, and returns the tags of the messages to dead-letter.
@@ -156,20 +152,18 @@ class Consumer:
         It does not leave the retry to the caller, because handling the batch again would set aside
         a second copy.
         """
-        for pause in waits():
+        # The heartbeats' thread has the connection now, so this loop must not use it to pause.
+        loop = Loop(self._worker.queue, self._stop.wait)
+        while True:
             try:
                 messages = self._publish(messages)
                 problem = "their queue is full"
             except Unavailable as error:
                 problem = error.message
             if not messages:
-                return
-            loop_health.mark(self._worker.queue, up=False)
-            log.warning(
-                "%s: could not set aside %d messages, retrying in %.1f s: %s",
-                self._worker.queue, len(messages), pause, problem,
-            )  # fmt: skip
-            if self._stop.wait(pause):
+                return loop.succeed()
+            loop.fail(Unavailable(f"could not set aside {len(messages)} messages: {problem}"))
+            if self._stop.is_set():
                 raise Unavailable("the worker stops")
 
     def _receive(

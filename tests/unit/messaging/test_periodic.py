@@ -77,7 +77,7 @@ def test_a_failing_function_is_called_again_and_does_not_stop_the_relay(
 
         failures.clear()
         wait_until(is_up)
-    assert f"{__name__}.call" in caplog.text
+    assert "call works again" in caplog.text
 
 
 @pytest.mark.usefixtures("listed")

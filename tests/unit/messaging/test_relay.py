@@ -1,4 +1,3 @@
-import threading
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
@@ -14,7 +13,7 @@ from common.database import transactions
 from common.errors import Unavailable
 from common.ids import new_id
 from deploy.local.conditions import wait_until
-from messaging import loop_health, relay, wakeup, watcher
+from messaging import failure_log, loop_health, relay, wakeup, watcher
 from messaging.backlog import Backlog
 from messaging.broker import Message, broker
 from messaging.codec import encode
@@ -184,14 +183,14 @@ def test_wake_ups_continue_after_the_notifying_connection_is_closed(relaying):
     wait_until(lambda: not OutboxEvent.objects.pending().exists(), seconds=10)
 
 
-def test_the_relay_retries_after_an_outage_and_logs_one_line_each(
+def test_the_relay_retries_after_an_outage_and_logs_its_beginning_and_end(
     transactional_db, monkeypatch, caplog, empty_queues
 ):
     attempts: list[int] = []
 
     def publish(messages) -> list[Message]:
         attempts.append(len(messages))
-        if len(attempts) < 3:
+        if len(attempts) < 4:
             raise Unavailable("RabbitMQ: connection refused")
         return broker().publish(messages)
 
@@ -199,8 +198,10 @@ def test_the_relay_retries_after_an_outage_and_logs_one_line_each(
     publish_all(1)
     with relay_running():
         wait_until(lambda: not OutboxEvent.objects.pending().exists())
-    lines = [r for r in caplog.records if r.name == "messaging.relay"]
+    lines = [r for r in caplog.records if r.name == "messaging.failure_log"]
     assert len(lines) == 2
+    assert "connection refused" in lines[0].message
+    assert "works again" in lines[1].message
     assert all(record.exc_info is None for record in lines)
 
 
@@ -226,6 +227,7 @@ def test_a_database_that_is_down_does_not_stop_the_relay_of_the_others(
     monkeypatch, caplog, empty_queues, database_down
 ):
     monkeypatch.setattr(watcher, "POLL_SECONDS", 1e6)
+    monkeypatch.setattr(failure_log, "REMINDER_SECONDS", 0)
     with relay_running():
         for _ in range(3):
             publish_all(1)
@@ -248,18 +250,21 @@ def test_a_database_that_is_down_does_not_hide_the_backlog_of_the_others(
     }
 
 
-def test_an_unexpected_error_with_one_database_ends_the_relay(
-    transactional_db, monkeypatch, empty_queues
-):
+def test_the_relay_survives_an_unexpected_error(transactional_db, monkeypatch, empty_queues):
+    is_broken = True
+
     def publish(messages) -> list[Message]:
-        raise ZeroDivisionError
+        if is_broken:
+            raise ZeroDivisionError
+        return broker().publish(messages)
 
     publish_by(publish, monkeypatch)
     publish_all(1)
-    others = set(threading.enumerate())
-    with pytest.raises(ZeroDivisionError):
-        relay.run(threading.Event())
+    with relay_running():
+        wait_until(lambda: failure_log.list_broken_loops() == [f"relay-{USING}"])
+        assert not loop_health.is_up(loop_health.RELAY)
 
-    # The relay does not wait for its other loops, whose rows would reach a later test.
-    started = set(threading.enumerate()) - others
-    wait_until(lambda: not any(thread.is_alive() for thread in started))
+        is_broken = False
+
+        wait_until(lambda: not OutboxEvent.objects.pending().exists())
+        wait_until(lambda: not failure_log.list_broken_loops())
