@@ -11,6 +11,7 @@ from django.conf import settings
 from django.core.mail import EmailMessage
 from django.utils.encoding import iri_to_uri
 
+from accounts.mail.quotas import QuotaExceeded, is_mailbox_full, is_quota_exceeded
 from common.errors import Unavailable
 from common.smtp import Unconfirmed
 
@@ -32,7 +33,7 @@ _SENDER_STATUS_PATTERN = re.compile(r"5\.1\.[78]|5\.2\.252|5\.7\.(2[0-7]|57|60|5
 _RECIPIENT_STATUS_PATTERN = re.compile(r"5\.1\.([1-6]|10)|5\.2\.[1-3]")
 _SENDER_KEYWORD_PATTERN = re.compile(
     r"not verified|unverified|\b(sender|from) (address|domain|identity)|\bsend ?as(denied)?\b"
-    r"|not authorized to perform|sending (limit|quota|paused|suspended)|relaying|relay access"
+    r"|not authorized to perform|sending (paused|suspended)|relaying|relay access"
     r"|to relay|authentication (is )?required|not authenticated",
     re.IGNORECASE,
 )
@@ -81,6 +82,7 @@ def deliver(
     except smtplib.SMTPRecipientsRefused as error:
         [(code, reason)] = error.recipients.values()
         response = format_smtp_response(code, reason, email)
+        _check_quota(response)
         if is_site_at_fault(response):
             raise Unavailable(f"the mail server refuses this site's mail: {response}") from None
     except smtplib.SMTPDataError as error:
@@ -88,9 +90,12 @@ def deliver(
             error.smtp_code,
             format_smtp_response(error.smtp_code, error.smtp_error, email),
         )
+        _check_quota(response)
         if _is_sender_at_fault(response):
             raise Unavailable(f"the mail server refuses this site's mail: {response}") from None
     except OSError as error:
+        if isinstance(error, smtplib.SMTPResponseException):
+            _check_quota(format_smtp_response(error.smtp_code, error.smtp_error, email))
         raise Unavailable(f"the mail server takes no mail: {error}") from error
     except UnicodeEncodeError:  # replaced, because its message quotes the SMTP password
         raise Unavailable("EMAIL_URL: the user and password must be ASCII") from None
@@ -103,6 +108,11 @@ def deliver(
         return Outcome.DONE
     log.warning("the mail server refuses the mail to @%s: %s", username, response)
     return Outcome.DONE if code >= 500 else Outcome.DEFERRED
+
+
+def _check_quota(response: str) -> None:
+    if is_quota_exceeded(response):
+        raise QuotaExceeded(f"the site's quota at the mail server is used up: {response}") from None
 
 
 def _escape_subject(subject: str) -> str:
@@ -127,6 +137,10 @@ def is_site_at_fault(response: str) -> bool:
         return False
     if response.startswith("530") or "sender address" in response.lower():
         return True
+    if is_quota_exceeded(response):
+        return True
+    if is_mailbox_full(response):
+        return False
     if status := _STATUS_PATTERN.search(response):
         return bool(_SITE_STATUS_PATTERN.fullmatch(status[0]))
     return bool(_SITE_KEYWORD_PATTERN.search(response))
