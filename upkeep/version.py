@@ -7,7 +7,7 @@ change.
 
 VERSION = "0.7.0.dev0"
 # The first change to the stored data after a release raises this number.
-DATA_FORMAT = 6
+DATA_FORMAT = 7
 
 
 def describe_version() -> str:

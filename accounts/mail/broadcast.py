@@ -1,5 +1,8 @@
 """The mail of *Notify everybody*. It is the only one with the text of a tweet."""
 
+from collections.abc import Callable
+from functools import partial
+
 from accounts.mail import texts
 from accounts.mail.delivery import Outcome
 from accounts.models import QueuedMail, User
@@ -16,14 +19,18 @@ def format_text(tweet: tweets.Tweet) -> str:
     return tweet.content or "The post has no text."
 
 
-def send(mail: QueuedMail) -> Outcome:
-    """Reads the tweet, its author and the recipient as they are now. It may drop the mail."""
+def prepare(mail: QueuedMail) -> Callable[[], Outcome] | None:
+    """Returns a function that sends the mail, or None if the mail is no longer wanted.
+
+    It reads the tweet, its author and the recipient as they are now.
+    """
     tweet = next(iter(tweets.get_tweets([mail.tweet_id or 0])), None)
     author = tweet and User.objects.active().filter(id=tweet.user_id).first()
     user = author and select_mailed(author.id).filter(id=mail.user_id or 0).first()
     if not (tweet and author and user):
-        return Outcome.DONE
-    return texts.send(
+        return None
+    return partial(
+        texts.send,
         KIND,
         email=user.email,
         username=user.username,

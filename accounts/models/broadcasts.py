@@ -27,3 +27,13 @@ class Broadcast(models.Model):
 
     def __str__(self) -> str:
         return f"broadcast of {self.tweet_id}"
+
+
+class BroadcastTurn(models.Model):
+    """The only row says when the next mail of any broadcast may be sent."""
+
+    id = models.SmallIntegerField(primary_key=True)
+    next_at = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return f"next mail at {self.next_at:%F %T}"

@@ -20,6 +20,8 @@ class QueuedMail(models.Model):
     username = models.CharField(max_length=MAX_LENGTH)
     # the tweet of a `Broadcast`
     tweet_id = models.BigIntegerField(null=True)
+    # The mail's age counts from this time, at which it was first due. For a mail of a `Broadcast`,
+    # that is its place in the schedule, which may be in the future.
     created_at = models.DateTimeField(default=timezone.now, db_index=True)
     # the earliest time at which a relay sends it
     try_at = models.DateTimeField(default=timezone.now, db_index=True)

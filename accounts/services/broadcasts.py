@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from accounts import permissions
 from accounts.mail.broadcast import KIND
+from accounts.mail.pacing import get_gap
 from accounts.models import Broadcast, Preferences, QueuedMail, User
 from accounts.selectors.broadcasts import select_mailed, select_notified
 from common.database.transactions import atomic, lock
@@ -19,8 +20,6 @@ from messaging.events import BroadcastSliced
 
 MAX_PER_DAY = 5
 SLICE_SIZE = 500
-# Other mails, such as the link for a new password, go out in these gaps.
-MAIL_GAP = timedelta(seconds=2)
 
 
 def get_tweet_to_broadcast(user: User, tweet_id: int) -> tweets.Tweet:
@@ -86,7 +85,13 @@ def send_broadcasts() -> None:
 
 
 def _queue_mails(broadcast: Broadcast, user_ids: Sequence[int]) -> None:
-    now = timezone.now()
+    """Schedules the mails behind those of earlier posts.
+
+    `try_at` ignores the other posts, so that these mails move up if one of them is deleted.
+    """
+    now, gap = timezone.now(), get_gap()
+    all_mails = QueuedMail.objects.filter(kind=KIND)
+    last_due_at = max(all_mails.aggregate(last=Max("created_at", default=now))["last"], now)
     earlier_mails = QueuedMail.objects.filter(tweet_id=broadcast.tweet_id)
     start = max(earlier_mails.aggregate(last=Max("try_at", default=now))["last"], now)
     recipients = select_mailed(broadcast.user_id).filter(id__in=user_ids).order_by("id")
@@ -97,7 +102,8 @@ def _queue_mails(broadcast: Broadcast, user_ids: Sequence[int]) -> None:
             username=user.username,
             user_id=user.id,
             tweet_id=broadcast.tweet_id,
-            try_at=start + number * MAIL_GAP,
+            created_at=last_due_at + number * gap,
+            try_at=start + number * gap,
         )
         for number, user in enumerate(recipients.only("email", "username"), start=1)
     )

@@ -10,11 +10,13 @@ from functools import partial
 from typing import TypeVar
 
 from django.conf import settings
+from django.db.models import Exists, QuerySet
 from django.utils import timezone
 
-from accounts.mail import broadcast, texts
+from accounts.mail import broadcast, pacing, texts
 from accounts.mail.delivery import Outcome
-from accounts.models import LastUnreadMail, QueuedMail, ResetRequest, User
+from accounts.mail.quotas import QuotaExceeded
+from accounts.models import BroadcastTurn, LastUnreadMail, QueuedMail, ResetRequest, User
 from accounts.selectors.auth.identities import find_expired_ids
 from common import lifecycle
 from common.database.transactions import atomic, prune
@@ -22,6 +24,7 @@ from common.errors import TooMany
 from common.http.throttling import count_ip_address, count_owner
 from common.tokens.unsubscribe_links import make_unsubscribe_url
 from messaging import periodic
+from messaging.watches import Now
 
 # A mail that could not be sent for this long is dropped.
 MAIL_RETENTION = timedelta(days=3)
@@ -32,6 +35,8 @@ _LEASE_DURATION = timedelta(
     seconds=settings.EMAIL_CONFIRMATION_SECONDS + 20 * settings.EMAIL_TIMEOUT
 )
 _BATCH_SIZE = 100
+# It is longer than `pacing.QUOTA_PAUSE`, so that one mail that is always refused blocks no others.
+_QUOTA_RETRY_DELAY = timedelta(hours=1)
 
 # The kind of mail, by whether mentions and whether direct messages are unread.
 UNREAD_KINDS = {
@@ -88,17 +93,58 @@ def queue_unread_mail(kind: str, *, user_id: int, notification_id: int) -> None:
         queue_mail(kind, email=user.email, username=user.username, user_id=user_id)
 
 
-@periodic.when(lambda now: QueuedMail.objects.filter(try_at__lte=now).order_by("try_at"))
+def _select_due(model: type[Queued], now: datetime | Now) -> QuerySet[Queued]:
+    """Leaves out the mails of broadcasts, which wait for their turn."""
+    rows = model.objects.filter(try_at__lte=now).order_by("try_at")
+    return rows.exclude(kind=broadcast.KIND) if model is QueuedMail else rows
+
+
+def _select_due_broadcast_mails(now: datetime | Now) -> QuerySet[QueuedMail]:
+    mails = QueuedMail.objects.filter(kind=broadcast.KIND, try_at__lte=now)
+    return mails.filter(~Exists(pacing.select_future_turn(now))).order_by("try_at")
+
+
+def _select_due_turn(now: Now) -> QuerySet[BroadcastTurn]:
+    """Wakes the relay at the end of the gap, instead of at its next tick."""
+    has_mail = Exists(_select_due_broadcast_mails(now))
+    return BroadcastTurn.objects.filter(has_mail, next_at__lte=now).order_by("next_at")
+
+
+@periodic.when(
+    lambda now: _select_due(QueuedMail, now), _select_due_broadcast_mails, _select_due_turn
+)
 def send_mails() -> None:
     """Sends a batch of the queue. The relay calls it, and concurrent relays share the work."""
     send_due(QueuedMail, _send)
+    _send_broadcast_mail()
+
+
+def _send_broadcast_mail() -> None:
+    """Sends one mail of a broadcast, if the gap has passed and no other mail is due."""
+    now = timezone.now()
+    if _select_due(QueuedMail, now).exists() or _select_due(ResetRequest, now).exists():
+        return
+    for mail in _select_due_broadcast_mails(now).order_by("created_at")[:_BATCH_SIZE]:
+        if send := broadcast.prepare(mail):
+            _send_in_turn(mail, send)
+            return
+        QueuedMail.objects.filter(pk=mail.pk).delete()
+
+
+def _send_in_turn(mail: QueuedMail, send: Callable[[], Outcome]) -> None:
+    if not pacing.take_turn():
+        return
+    try:
+        _lease_and_send(mail, lambda _: send())
+    except QuotaExceeded:
+        pacing.pause_for_quota()
+        QueuedMail.objects.filter(pk=mail.pk).update(try_at=timezone.now() + _QUOTA_RETRY_DELAY)
+        raise
 
 
 def _send(mail: QueuedMail) -> Outcome:
     if User.objects.filter(id=mail.user_id or 0, left_at__isnull=False).exists():
         return Outcome.DONE
-    if mail.kind == broadcast.KIND:
-        return broadcast.send(mail)
     if mail.kind in UNREAD_KINDS.values():
         return _send_unread(mail)
     purpose = texts.LINKING if mail.kind == "linking" else texts.CONFIRMING
@@ -117,29 +163,33 @@ def _send_unread(mail: QueuedMail) -> Outcome:
 
 
 def send_due(model: type[Queued], send: Callable[[Queued], Outcome]) -> None:
-    """Sends a batch of due rows. Each is leased first, so that no other relay takes it.
+    """Sends a batch of due rows, except for the mails of broadcasts."""
+    for row in _select_due(model, timezone.now())[:_BATCH_SIZE]:
+        _lease_and_send(row, send)
+
+
+def _lease_and_send(row: Queued, send: Callable[[Queued], Outcome]) -> None:
+    """Leases the row first, so that no other relay takes it.
 
     A mail that the server did not confirm is sent only once more, since a retry may duplicate it.
     """
-    due_rows = model.objects.filter(try_at__lte=timezone.now()).order_by("try_at")
-    for row in due_rows[:_BATCH_SIZE]:
-        if lifecycle.is_stopping():
-            return
-        queryset = model.objects.filter(pk=row.pk)
-        if not queryset.filter(try_at=row.try_at).update(try_at=timezone.now() + _LEASE_DURATION):
-            continue
-        try:
-            with lifecycle.releasing_if_given_up(partial(queryset.update, try_at=row.try_at)):
-                outcome = send(row)
-        except Exception:
-            queryset.update(try_at=_choose_next_try(row))
-            raise
-        if outcome is Outcome.DEFERRED:
-            queryset.update(try_at=_choose_next_try(row))
-        elif outcome is Outcome.UNCONFIRMED and not row.was_unconfirmed:
-            queryset.update(try_at=_choose_next_try(row), was_unconfirmed=True)
-        else:
-            queryset.delete()
+    if lifecycle.is_stopping():
+        return
+    queryset = type(row).objects.filter(pk=row.pk)
+    if not queryset.filter(try_at=row.try_at).update(try_at=timezone.now() + _LEASE_DURATION):
+        return
+    try:
+        with lifecycle.releasing_if_given_up(partial(queryset.update, try_at=row.try_at)):
+            outcome = send(row)
+    except Exception:
+        queryset.update(try_at=_choose_next_try(row))
+        raise
+    if outcome is Outcome.DEFERRED:
+        queryset.update(try_at=_choose_next_try(row))
+    elif outcome is Outcome.UNCONFIRMED and not row.was_unconfirmed:
+        queryset.update(try_at=_choose_next_try(row), was_unconfirmed=True)
+    else:
+        queryset.delete()
 
 
 def _choose_next_try(row: Queued) -> datetime:

@@ -19,6 +19,7 @@ metadata: {name: microblog, namespace: microblog}
 data:
   ALLOWED_HOSTS: microblog.example.com
   EMAIL_FROM: microblog@microblog.example.com
+  BROADCAST_GAP_SECONDS: "2" # see docs/operations/mail.md
   MEMBERS_ONLY: "off" # see docs/operations/private-site.md
   FEDERATION: "off" # see docs/operations/federation.md
   FEDERATION_MEDIA_GB: "5"

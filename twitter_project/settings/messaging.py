@@ -50,6 +50,7 @@ if BACKGROUND_THREADS and env.bool("LIVELY", False):
 WORK_TABLES = {
     "accounts_alert",
     "accounts_broadcast",
+    "accounts_broadcastturn",
     "accounts_domainchange",
     "accounts_filter",
     "accounts_move",

@@ -13,7 +13,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import Error
 from django.utils import timezone
 
-from accounts.mail import delivery, texts
+from accounts.mail import delivery, quotas, texts
 from accounts.models import QueuedMail, ResetRequest
 from common.addresses import is_loopback
 from common.errors import one_line
@@ -22,6 +22,7 @@ from common.smtp import EmailBackend
 from upkeep.doctor.findings import Finding
 
 _LATE_MINUTES = 15
+_QUOTA_REMEDY = "raise the quota at your mail provider, or raise BROADCAST_GAP_SECONDS"
 
 
 def check_mail() -> Iterator[Finding]:
@@ -66,7 +67,9 @@ def _check_server(sender: str) -> Iterator[Finding]:
     finally:
         backend.close()
 
-    if refusal:
+    if quotas.is_quota_exceeded(refusal):
+        yield Finding("mail", f"the quota at {server} is used up: {refusal}", _QUOTA_REMEDY)
+    elif refusal:
         remedy = "add a user and password to EMAIL_URL, or choose an EMAIL_FROM that it allows"
         yield Finding("mail", f"{server} refuses this site's mail: {refusal}", remedy)
     elif backend.why_unencrypted and (backend.password or not is_loopback(server)):

@@ -7,6 +7,7 @@ from accounts.models import QueuedMail
 from common.errors import Unavailable
 from tests.support.servers.mail_server import MailServer
 from tests.unit.accounts.test_mail_delivery import (
+    find_advice,
     queue,
     send_now,
     server,  # noqa: F401 fixture
@@ -75,3 +76,10 @@ def test_a_limit_of_the_recipient_or_of_one_mail_drops_the_mail(
     services.send_mails()
 
     assert not QueuedMail.objects.exists()
+
+
+@pytest.mark.parametrize("command", ["MAIL", "RCPT"])
+def test_doctor_names_a_quota_that_is_used_up(smtp: MailServer, command: str) -> None:
+    smtp.responses[command] = "550 5.4.5 Daily user sending quota exceeded"
+
+    assert "BROADCAST_GAP_SECONDS" in find_advice().remedy

@@ -94,7 +94,7 @@ LEFT_OUT = {
     ],
     "expires with its session, and the settings list it until then": ["accounts.Login"],
     "is work in progress": [
-        "accounts.Broadcast",
+        *("accounts.Broadcast", "accounts.BroadcastTurn"),
         "accounts.DomainChange",
         "accounts.LastUnreadMail",
         *("accounts.QueuedMail", "tweets.IdempotencyKey", "tweets.Recount", "tweets.Completion"),

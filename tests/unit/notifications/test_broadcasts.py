@@ -14,7 +14,7 @@ from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import Broadcast, QueuedMail, User
-from accounts.services.broadcasts import MAIL_GAP, send_broadcasts
+from accounts.services.broadcasts import send_broadcasts
 from common.ids import new_ids
 from messaging.broker import aside_queue, broker, dead_queue
 from messaging.relay import relay_all
@@ -154,7 +154,7 @@ def test_each_of_1200_members_gets_one_although_the_relay_dies(admin, news, drai
         user_ids = list(model.objects.values_list("user_id", flat=True))
         assert len(user_ids) == len(set(user_ids)) == 1200
     times = QueuedMail.objects.order_by("try_at").values_list("try_at", flat=True)
-    assert min(later - earlier for earlier, later in pairwise(times)) == MAIL_GAP
+    assert min(later - earlier for earlier, later in pairwise(times)) == timedelta(seconds=2)
 
 
 def test_a_browser_and_an_app_get_the_push(admin, news, alice, push_service):  # noqa: F811
