@@ -23,6 +23,7 @@ def list_jobs() -> Jobs:
             "accounts.services.auth.sessions.prune_admin_sessions",
             "accounts.services.registration.prune_applications",
             "accounts.services.mailing.prune_mails",
+            "accounts.services.mailing.prune_dropped_mails",
             "accounts.services.auth.apps.prune_apps",
             "accounts.services.auth.apps.prune_app_codes",
             "accounts.services.auth.sessions.prune_logins",

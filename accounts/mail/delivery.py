@@ -11,6 +11,7 @@ from django.conf import settings
 from django.core.mail import EmailMessage
 from django.utils.encoding import iri_to_uri
 
+from accounts.mail.dropped import record_refused
 from accounts.mail.quotas import QuotaExceeded, is_mailbox_full, is_quota_exceeded
 from common.errors import Unavailable
 from common.smtp import Unconfirmed
@@ -72,8 +73,7 @@ def deliver(
     Raises `Unavailable` if the mail server or the site's configuration is at fault.
     """
     if not is_deliverable(email):
-        log.warning("no mail can reach the address of @%s", username)
-        return Outcome.DONE
+        return _drop_undeliverable(username)
     try:
         _build_message(_escape_subject(subject), text, email, unsubscribe_url).send()
     except Unconfirmed as error:
@@ -102,12 +102,20 @@ def deliver(
     except ValueError as error:
         if settings.DEFAULT_FROM_EMAIL in str(error):
             raise Unavailable(f"EMAIL_FROM: {error}") from None
-        log.warning("no mail can reach the address of @%s", username)
-        return Outcome.DONE
+        return _drop_undeliverable(username)
     else:
         return Outcome.DONE
     log.warning("the mail server refuses the mail to @%s: %s", username, response)
-    return Outcome.DONE if code >= 500 else Outcome.DEFERRED
+    if code < 500:
+        return Outcome.DEFERRED
+    record_refused()
+    return Outcome.DONE
+
+
+def _drop_undeliverable(username: str) -> Outcome:
+    log.warning("no mail can reach the address of @%s", username)
+    record_refused()
+    return Outcome.DONE
 
 
 def _check_quota(response: str) -> None:

@@ -8,7 +8,7 @@ from accounts.models.factors import MAX_PASSKEY_NAME_LENGTH, Passkey, RecoveryCo
 from accounts.models.former_usernames import FormerUsername
 from accounts.models.identities import Identity
 from accounts.models.logins import FACTOR_METHODS, Login, Method, PendingLogin, Step
-from accounts.models.mails import Alert, LastUnreadMail, QueuedMail
+from accounts.models.mails import Alert, DroppedMails, LastUnreadMail, QueuedMail
 from accounts.models.moves import Move
 from accounts.models.owned import FeaturedTag, Filter, FilterGroup, ListMember, PeopleList
 from accounts.models.preferences import Preferences

@@ -1,5 +1,7 @@
 """Queued mails, which the relay process sends."""
 
+from typing import ClassVar
+
 from django.db import models
 from django.utils import timezone
 
@@ -30,6 +32,26 @@ class QueuedMail(models.Model):
 
     def __str__(self) -> str:
         return f"{self.kind} for {self.username}"
+
+
+class DroppedMails(models.Model):
+    """Counts mails that the site has given up, for `doctor`. It names no recipient."""
+
+    class Cause(models.TextChoices):
+        REFUSED = "refused"  # by the mail server, or because the address is unusable
+        EXPIRED = "expired"
+
+    cause = models.CharField(max_length=10, choices=Cause)
+    count = models.PositiveIntegerField(default=1)
+    dropped_at = models.DateTimeField(default=timezone.now)
+
+    class Meta:
+        indexes: ClassVar = [
+            models.Index(fields=["cause", "dropped_at"], name="accounts_droppedmails_recent")
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.count} {self.cause}"
 
 
 class LastUnreadMail(models.Model):

@@ -98,7 +98,7 @@ from accounts.services.emails import (
 )
 from accounts.services.filter_groups import delete_filter_group, save_filter_group
 from accounts.services.filters import create_filter, delete_filter, end_filters, update_filter
-from accounts.services.mailing import prune_mails, send_mails
+from accounts.services.mailing import prune_dropped_mails, prune_mails, send_mails
 from accounts.services.preferences import (
     dismiss_suggestion,
     feature_tag,

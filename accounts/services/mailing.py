@@ -13,10 +13,17 @@ from django.conf import settings
 from django.db.models import Exists, QuerySet
 from django.utils import timezone
 
-from accounts.mail import broadcast, pacing, texts
+from accounts.mail import broadcast, dropped, pacing, texts
 from accounts.mail.delivery import Outcome
 from accounts.mail.quotas import QuotaExceeded
-from accounts.models import BroadcastTurn, LastUnreadMail, QueuedMail, ResetRequest, User
+from accounts.models import (
+    BroadcastTurn,
+    DroppedMails,
+    LastUnreadMail,
+    QueuedMail,
+    ResetRequest,
+    User,
+)
 from accounts.selectors.auth.identities import find_expired_ids
 from common import lifecycle
 from common.database.transactions import atomic, prune
@@ -155,8 +162,10 @@ def _send(mail: QueuedMail) -> Outcome:
 def _send_unread(mail: QueuedMail) -> Outcome:
     """Drops the mail if it is outdated, or if its user is suspended, unconfirmed or expired."""
     user = User.objects.active().filter(id=mail.user_id or 0).first()
-    is_outdated = mail.created_at < timezone.now() - _UNREAD_LIFETIME
-    if user is None or not user.has_trusted_email or is_outdated or find_expired_ids([user.id]):
+    if user is None or not user.has_trusted_email or find_expired_ids([user.id]):
+        return Outcome.DONE
+    if mail.created_at < timezone.now() - _UNREAD_LIFETIME:
+        dropped.record_expired(1)
         return Outcome.DONE
     url = make_unsubscribe_url(user.id)
     return texts.send(mail.kind, email=user.email, username=user.username, unsubscribe_url=url)
@@ -201,6 +210,13 @@ def _choose_next_try(row: Queued) -> datetime:
 
 def prune_mails() -> int:
     """Deletes a batch of mails that could not be sent. Returns their number."""
-    return prune(
-        QueuedMail.objects.filter(created_at__lt=timezone.now() - MAIL_RETENTION), by="created_at"
-    )
+    expired_mails = QueuedMail.objects.filter(created_at__lt=timezone.now() - MAIL_RETENTION)
+    count = prune(expired_mails, by="created_at")
+    dropped.record_expired(count)
+    return count
+
+
+def prune_dropped_mails() -> int:
+    """Deletes a batch of each cause's records that `doctor` no longer reports."""
+    records = DroppedMails.objects.filter(dropped_at__lt=timezone.now() - dropped.RECORD_RETENTION)
+    return sum(prune(records.filter(cause=cause), by="dropped_at") for cause in DroppedMails.Cause)

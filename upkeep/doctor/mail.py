@@ -13,8 +13,8 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import Error
 from django.utils import timezone
 
-from accounts.mail import delivery, quotas, texts
-from accounts.models import QueuedMail, ResetRequest
+from accounts.mail import delivery, dropped, quotas, texts
+from accounts.models import DroppedMails, QueuedMail, ResetRequest
 from common.addresses import is_loopback
 from common.errors import one_line
 from common.mail_checks import check_login, check_sender
@@ -22,6 +22,13 @@ from common.smtp import EmailBackend
 from upkeep.doctor.findings import Finding
 
 _LATE_MINUTES = 15
+_MAX_COUNT = 1000  # no query reads more rows
+# A few refusals are normal, because people mistype their addresses.
+_MIN_REFUSALS_FOR_WARNING = 5
+_SERVER_REMEDY = (
+    "read the mail server's responses in the log; then correct EMAIL_URL, "
+    "or raise BROADCAST_GAP_SECONDS if they name a quota"
+)
 _QUOTA_REMEDY = "raise the quota at your mail provider, or raise BROADCAST_GAP_SECONDS"
 
 
@@ -42,7 +49,7 @@ def check_mail() -> Iterator[Finding]:
         return
     if settings.EMAIL_URL:
         yield from _check_server(sender)
-    yield from _check_queue()
+    yield from check_mail_queue()
 
 
 def _check_server(sender: str) -> Iterator[Finding]:
@@ -105,15 +112,42 @@ def _find_waiting_recipient() -> str | None:
     return email if email and email.isascii() and delivery.is_deliverable(email) else None
 
 
-def _check_queue() -> Iterator[Finding]:
-    since = timezone.now() - timedelta(minutes=_LATE_MINUTES)
+def check_mail_queue() -> Iterator[Finding]:
+    """Reports late and dropped mails. It makes four bounded queries, and asks no mail server."""
     try:
-        late_count = QueuedMail.objects.filter(created_at__lt=since).count()
-        late_count += ResetRequest.objects.filter(asked_at__lt=since).count()
+        late_count = _count_late()
+        expired_count = _count_dropped(DroppedMails.Cause.EXPIRED)
+        refused_count = _count_dropped(DroppedMails.Cause.REFUSED)
     except Error:  # the database's own check reports it
         return
     if late_count:
-        text = f"e-mails that have waited for over {_LATE_MINUTES} minutes: {late_count}"
-        yield Finding("mail", text, "check the relay's log and its EMAIL_URL", is_warning=True)
+        text = f"e-mails that have waited for over {_LATE_MINUTES} minutes"
+        yield _report_count(text, late_count, _SERVER_REMEDY)
     else:
         yield Finding("mail", f"sent as {settings.DEFAULT_FROM_EMAIL}, none is late")
+
+    text = f"e-mails that were dropped in the last {dropped.RECORD_RETENTION.days} days"
+    if expired_count:
+        yield _report_count(f"{text}, because they waited too long", expired_count, _SERVER_REMEDY)
+    if refused_count:
+        is_many = refused_count >= _MIN_REFUSALS_FOR_WARNING
+        remedy = 'search the log for "the mail to" and "no mail can reach"' if is_many else ""
+        yield _report_count(f"{text}, because they were refused", refused_count, remedy)
+
+
+def _count_late() -> int:
+    since = timezone.now() - timedelta(minutes=_LATE_MINUTES)
+    mails = QueuedMail.objects.filter(created_at__lt=since).order_by("created_at")
+    requests = ResetRequest.objects.filter(asked_at__lt=since)
+    return mails[:_MAX_COUNT].count() + requests[:_MAX_COUNT].count()
+
+
+def _count_dropped(cause: DroppedMails.Cause) -> int:
+    since = timezone.now() - dropped.RECORD_RETENTION
+    records = DroppedMails.objects.filter(cause=cause, dropped_at__gt=since).order_by("dropped_at")
+    return sum(records.values_list("count", flat=True)[:_MAX_COUNT])
+
+
+def _report_count(text: str, count: int, remedy: str) -> Finding:
+    number = str(count) if count < _MAX_COUNT else f"{_MAX_COUNT} or more"
+    return Finding("mail", f"{text}: {number}", remedy, is_warning=bool(remedy))

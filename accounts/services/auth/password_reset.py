@@ -9,7 +9,7 @@ from django.core import signing
 from django.utils import timezone
 
 from accounts import permissions, selectors
-from accounts.mail import texts
+from accounts.mail import dropped, texts
 from accounts.mail.delivery import Outcome
 from accounts.models import EmailState, Method, ResetRequest, User
 from accounts.selectors.unused import is_unused
@@ -45,7 +45,9 @@ def mail_links() -> None:
 
     Concurrent relays share the work. A mail that fails is tried again until the request expires.
     """
-    ResetRequest.objects.filter(asked_at__lt=timezone.now() - RESET_LINK_LIFETIME).delete()
+    expired = ResetRequest.objects.filter(asked_at__lt=timezone.now() - RESET_LINK_LIFETIME)
+    count, _ = expired.delete()
+    dropped.record_expired(count)
     send_due(ResetRequest, _mail)
 
 

@@ -107,7 +107,7 @@ LEFT_OUT = {
     ],
     "belongs to no account": [
         "tweets.ClosedThread",
-        "accounts.PersonDomain",
+        *("accounts.DroppedMails", "accounts.PersonDomain"),
         *("accounts.Application", "accounts.SitePage"),
         *("accounts.SiteProfile", "accounts.SiteImage", "accounts.Announcement"),
         # These rows record deliveries and other servers. The export has the relations themselves.
