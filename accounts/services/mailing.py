@@ -10,7 +10,7 @@ from functools import partial
 from typing import TypeVar
 
 from django.conf import settings
-from django.db.models import Exists, QuerySet
+from django.db.models import Exists, Q, QuerySet
 from django.utils import timezone
 
 from accounts.mail import broadcast, dropped, pacing, texts
@@ -103,7 +103,7 @@ def queue_unread_mail(kind: str, *, user_id: int, notification_id: int) -> None:
 def _select_due(model: type[Queued], now: datetime | Now) -> QuerySet[Queued]:
     """Leaves out the mails of broadcasts, which wait for their turn."""
     rows = model.objects.filter(try_at__lte=now).order_by("try_at")
-    return rows.exclude(kind=broadcast.KIND) if model is QueuedMail else rows
+    return rows.filter(~Q(kind=broadcast.KIND)) if model is QueuedMail else rows
 
 
 def _select_due_broadcast_mails(now: datetime | Now) -> QuerySet[QueuedMail]:
