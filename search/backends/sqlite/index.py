@@ -1,5 +1,6 @@
 """Reads and writes the active index."""
 
+import math
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
@@ -9,6 +10,7 @@ from common import embedded_backends
 from common.batches import batched
 from common.http.pagination import Page, cut_page
 from common.times import from_ms
+from search.backends.sqlite import damage
 from search.backends.sqlite.database import Database
 from search.backends.sqlite.hits import Source, find_newest, rank, read_hits
 from search.backends.sqlite.rebuild import SqliteRebuild
@@ -157,6 +159,22 @@ class SqliteIndex:
 
     def rebuild(self) -> SqliteRebuild:
         return SqliteRebuild(self._database)
+
+    def check(self, *, max_scan_bytes: int = 0) -> None:
+        """Raises `Damaged` or `Unavailable` unless both files can be read. See `damage.check`."""
+        for database in (self._database, self.restricted._database):
+            damage.check(database, max_scan_bytes=max_scan_bytes)
+
+    def delete_damaged_files(self) -> list[Path]:
+        """Reads all of both files, and deletes the damaged ones. Returns their paths."""
+        paths = []
+        for database in (self._database, self.restricted._database):
+            try:
+                damage.check(database, max_scan_bytes=math.inf)
+            except damage.Damaged:
+                database.delete()
+                paths.append(database.path)
+        return paths
 
     def read_site_id(self) -> str | None:
         with self._database.read() as connection:

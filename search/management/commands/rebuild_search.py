@@ -9,8 +9,9 @@ from rich.progress import BarColumn, Progress, TextColumn, TimeElapsedColumn
 from common.database.newer_databases import check_databases
 from grpc_services.clients.tweets import Tweet
 from messaging.pairing.rules import Mismatch
+from search.backends.sqlite import SqliteIndex
 from search.command_checks import require_search
-from search.index import Superseded
+from search.index import Superseded, index
 from search.indexing import pairing
 from search.indexing.rebuild import rebuild
 
@@ -24,6 +25,9 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         require_search()
         check_databases()
+        if isinstance(embedded_index := index(), SqliteIndex):
+            for path in embedded_index.delete_damaged_files():
+                self.stdout.write(f"{path} is damaged, so a new file replaces it")
         bar = Progress(
             TextColumn("tweets up to {task.fields[day]}"),
             BarColumn(),
