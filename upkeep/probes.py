@@ -15,6 +15,7 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Future, wait
 from functools import partial
+from pathlib import Path
 from queue import SimpleQueue
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
@@ -33,6 +34,7 @@ from grpc_services.servers import GRPC_SERVICE_NAMES
 from messaging import failure_log
 from messaging.broker import broker, dead_queue
 from messaging.worker import workers
+from upkeep.disks import require_writable
 
 if TYPE_CHECKING:
     from elasticsearch import Elasticsearch
@@ -221,7 +223,21 @@ def embedded_redis() -> None:
 
 
 def embedded_search() -> None:
+    """Raises if the index exists twice, is damaged, or is on a disk that takes no files."""
     _require_one("search")
+    if "search" not in settings.SERVICES:
+        return
+    # These are imported late, because only processes with the search service need them.
+    from search.backends.sqlite import SqliteIndex
+    from search.index import index
+
+    if isinstance(embedded_index := index(), SqliteIndex):
+        require_writable(Path(settings.SEARCH_INDEX["path"]).parent)
+        embedded_index.check()
+
+
+def media_folder() -> None:
+    require_writable(Path(settings.MEDIA_ROOT))
 
 
 def embedded_broker() -> None:

@@ -173,7 +173,9 @@ def test_serve_reports_that_all_servers_are_down_and_drains(tmp_path: Path) -> N
     ready = httpx.get(f"{server.address}/ready", timeout=30)
     assert ready.status_code == 503
     assert ready.json()["status"] == "down"
-    assert set(ready.json()["parts"].values()) == {"down"}
+    parts = ready.json()["parts"]
+    assert parts.pop("storage") == "ok"  # the media folder needs no server
+    assert set(parts.values()) == {"down"}
     assert not server.process.find_in_log("(Sign in)")
 
     for pid in (*workers(server), server.process.pid):

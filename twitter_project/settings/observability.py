@@ -6,11 +6,12 @@ from typing import Any
 
 from environs import validate
 
-from .environment import env
+from .environment import SERVICES, env
 from .grpc import GRPC_TARGETS
 from .messaging import RABBITMQ_URL
 from .redis import REDIS_IS_CLUSTER, REDIS_NODES, REDIS_URL
 from .search import ELASTICSEARCH_URL
+from .storage import S3_BUCKET
 
 # Where this process serves its health and its metrics: a port on loopback, or HOST:PORT.
 MONITOR_LISTEN: str = env.str("MONITOR_LISTEN", "")
@@ -45,6 +46,8 @@ PROBES = {
         if GRPC_TARGETS[_service]
     },
 }
+if not S3_BUCKET and {"media", "web"} & set(SERVICES):
+    PROBES["storage"] = {"BACKEND": "upkeep.probes.media_folder"}
 
 # The relay's /metrics also has these collectors, which measure backends that all processes share.
 SHARED_COLLECTORS = [

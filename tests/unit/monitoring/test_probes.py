@@ -22,7 +22,7 @@ from upkeep import probes
 
 pytestmark = pytest.mark.embedded
 
-PARTS = {"database", "redis", "broker", "search", "accounts", "tweets"}
+PARTS = {"database", "redis", "broker", "search", "accounts", "tweets", "storage"}
 
 
 @pytest.fixture(autouse=True)
