@@ -7,9 +7,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from django.db import connections
-from elasticsearch import TransportError
 
-from common.errors import one_line
 from upkeep.doctor.administrators import check_administrators
 from upkeep.doctor.backups import check_backups
 from upkeep.doctor.clock import check_future_posts
@@ -17,6 +15,7 @@ from upkeep.doctor.configuration import check_restore, check_secrets, check_sett
 from upkeep.doctor.databases import check_database
 from upkeep.doctor.demo import check_demo_accounts
 from upkeep.doctor.factors import check_factors
+from upkeep.doctor.failures import describe_failure
 from upkeep.doctor.federation import check_federation
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.hosts import check_processes, check_queue_members
@@ -27,6 +26,7 @@ from upkeep.doctor.outgoing import check_link_previews, check_push
 from upkeep.doctor.pairing import check_pairing
 from upkeep.doctor.rabbitmq import check_rabbitmq
 from upkeep.doctor.redis import check_redis
+from upkeep.doctor.search_index import check_search_index
 from upkeep.doctor.servers import check_elasticsearch, check_grpc, check_server
 from upkeep.doctor.single_sign_on import check_single_sign_on
 from upkeep.doctor.storage import check_storage
@@ -45,6 +45,7 @@ def run_checks() -> Iterator[Finding]:
         "rabbitmq": check_rabbitmq,
         "rabbitmq management": check_queue_members,
         "elasticsearch": check_elasticsearch,
+        "search index": check_search_index,
         "storage": check_storage,
         "site id": check_pairing,
         "grpc": check_grpc,
@@ -74,10 +75,4 @@ def run_check(component: str, check: Check) -> Iterator[Finding]:
     try:
         yield from check()
     except Exception as error:
-        # Elasticsearch's client puts the real error in `__cause__`.
-        source = error.__cause__ if isinstance(error, TransportError) else error
-        text = one_line(source) or type(error).__name__
-        remedy = "start it, or correct its URL"
-        if "certificate" in text.lower():
-            remedy = "set TLS_CA_FILE to its certificate's authority, or correct its URL's host"
-        yield Finding(component, f"does not answer: {text[:200]}", remedy)
+        yield describe_failure(component, error)

@@ -1,25 +1,17 @@
-"""Checks each database's version, TLS, migrations, clock and outbox."""
+"""Checks each database's version, TLS, migrations, clock and waiting work."""
 
 from collections.abc import Iterator
-from datetime import datetime
 
-from django.conf import settings
 from django.core.management.base import CommandError
 from django.db import connections
 from django.db.utils import NotSupportedError
-from django.utils import timezone
 
-from common.database.transactions import alias
-from messaging.broker import dead_queue
-from messaging.models import OutboxEvent, QueuedMessage, RefusedMessage
-from messaging.worker import workers
-from tweets.models import Recount
-from upkeep.doctor.findings import Finding, check_dead_letters, compare_clock
+from upkeep.doctor.findings import Finding, compare_clock
 from upkeep.doctor.hosts import check_postgresql
+from upkeep.doctor.waiting_work import check_waiting_work
 from upkeep.program import PROGRAM
 from upkeep.unmigrated import find_unapplied_migrations
 
-MAX_OUTBOX_SECONDS = 60.0  # the relay publishes an event within milliseconds
 UNVERIFIED_SSL_MODES = {"allow", "prefer", "require", "verify-ca"}  # these skip the hostname check
 
 
@@ -51,16 +43,7 @@ def check_database(using: str) -> Iterator[Finding]:
         if connection.vendor == "postgresql":
             yield compare_clock(component, lambda: _postgres_time(using))
             yield from check_postgresql(component, using)
-        yield _check_outbox(component, using)
-        yield from _check_refused_messages(component, using)
-        if using == alias("tweets"):
-            yield from _check_recount(component)
-        if not settings.RABBITMQ_URL and using == alias("messaging"):
-            for worker in workers().values():
-                dead_letters = QueuedMessage.objects.using(using).filter(
-                    queue=dead_queue(worker.queue)
-                )
-                yield from check_dead_letters(worker, dead_letters.count())
+        yield from check_waiting_work(using)
     finally:
         connection.close()
 
@@ -70,30 +53,3 @@ def _postgres_time(using: str) -> float:
         cursor.execute("SELECT extract(epoch FROM clock_timestamp())")
         (seconds,) = cursor.fetchone()
     return float(seconds)
-
-
-def _check_outbox(component: str, using: str) -> Finding:
-    pending_events = OutboxEvent.objects.using(using).pending()
-    oldest_time: datetime | None = pending_events.values_list("created_at", flat=True).first()
-    if oldest_time is None:
-        return Finding(component, "outbox empty")
-    age = (timezone.now() - oldest_time).total_seconds()
-    text = f"{pending_events.count()} events in the outbox, the oldest {age:.0f} s old"
-    return Finding(component, text, "start run_outbox_relay" if age > MAX_OUTBOX_SECONDS else "")
-
-
-def _check_refused_messages(component: str, using: str) -> Iterator[Finding]:
-    for name, worker in workers().items():
-        if count := RefusedMessage.objects.using(using).filter(queue=worker.queue).count():
-            text = f"{count} messages wait until the full queue {worker.queue} has room"
-            yield Finding(component, text, f"start more run_{name.partition('.')[0]}_worker")
-
-
-def _check_recount(component: str) -> Iterator[Finding]:
-    if recount := Recount.objects.first():
-        number = 2 if recount.is_second_pass else 1
-        text = f"pass {number} of 2 of the recount of users' tweets is unfinished"
-        if (timezone.now() - recount.due_at).total_seconds() > MAX_OUTBOX_SECONDS:
-            yield Finding(component, text, "start run_outbox_relay", is_warning=True)
-        else:
-            yield Finding(component, text)

@@ -9,6 +9,7 @@ from common.errors import OUTAGES
 from common.live import presence
 from common.live.log import TICK_SECONDS, read_last_time
 from upkeep.doctor.findings import Finding
+from upkeep.doctor.remedies import fit_to_processes
 
 _COMPONENT = "live updates"
 
@@ -24,7 +25,9 @@ def check_live() -> Iterator[Finding]:
         return
     is_served = last_record_at is not None and time.time() - last_record_at < 3 * TICK_SECONDS
     if user_count and not is_served:
-        remedy = "start run_live_server, and let the proxy send /live and /api/v1/streaming there"
+        remedy = fit_to_processes(
+            "start run_live_server, and let the proxy send /live and /api/v1/streaming there"
+        )
         yield Finding(
             _COMPONENT, f"{user_count} users have a page open, and no process serves them", remedy
         )

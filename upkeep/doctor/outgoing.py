@@ -11,6 +11,7 @@ from django.utils import timezone
 from media.models import LinkPreview
 from notifications.models import Push, Subscription
 from upkeep.doctor.findings import Finding
+from upkeep.doctor.remedies import fit_to_processes
 from upkeep.program import PROGRAM
 
 _MAX_DELAY = timedelta(minutes=5)
@@ -36,7 +37,7 @@ def _check_pushes() -> Iterator[Finding]:
 
     if num_late := Push.objects.filter(due_at__lt=timezone.now() - _MAX_DELAY).count():
         text = f"{num_late} pushes have been due for over five minutes"
-        yield Finding("push", text, f"start the site, or {PROGRAM} run_notifications_worker")
+        yield Finding("push", text, fit_to_processes(f"start {PROGRAM} run_notifications_worker"))
     # These are only warnings, because any user can subscribe with a push service that refuses or
     # never responds.
     if num_retried := Push.objects.filter(num_failures__gte=2).count():
@@ -57,7 +58,7 @@ def _check_fetches() -> Iterator[Finding]:
     component = "link previews"
     if num_late := LinkPreview.objects.filter(due_at__lt=timezone.now() - _MAX_DELAY).count():
         text = f"{num_late} have been due for over five minutes"
-        yield Finding(component, text, f"start the site, or {PROGRAM} run_media_worker")
+        yield Finding(component, text, fit_to_processes(f"start {PROGRAM} run_media_worker"))
     newest_previews = LinkPreview.objects.filter(due_at=None).order_by("-id")[:_SAMPLE_SIZE]
     if (
         settings.LINK_PREVIEWS

@@ -13,6 +13,7 @@ from search.documents import template
 from upkeep import embedded_database, probes
 from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, check_version
 from upkeep.doctor.hosts import check_index
+from upkeep.doctor.remedies import fit_to_processes
 from upkeep.program import PROGRAM
 
 ELASTICSEARCH_VERSIONS = ((8, 11), (9, 0))
@@ -23,6 +24,7 @@ def check_elasticsearch() -> Iterator[Finding]:
         yield Finding("elasticsearch", "embedded")
         return
     name = settings.ELASTICSEARCH_INDEX
+    start_remedy = fit_to_processes("start run_search_worker")
     with Elasticsearch(
         settings.ELASTICSEARCH_URL,
         request_timeout=TIMEOUT_SECONDS,
@@ -39,17 +41,21 @@ def check_elasticsearch() -> Iterator[Finding]:
             templates = client.indices.get_index_template(name=name)["index_templates"]
             template_fields = templates[0]["index_template"]["template"]["mappings"]["properties"]
         except NotFoundError:
-            yield Finding(name, "the index template is missing", "start run_search_worker")
+            yield Finding(name, "the index template is missing", start_remedy)
             return
         fields = set(template()["template"]["mappings"]["properties"])
         if set(template_fields) != fields:
-            yield Finding(name, "the index template is outdated", "restart run_search_worker")
+            yield Finding(
+                name,
+                "the index template is outdated",
+                fit_to_processes("restart run_search_worker"),
+            )
         if not client.indices.exists(index=name):
             yield Finding(name, "the index is missing", f"{PROGRAM} rebuild_search")
             return
         for index in client.indices.get_mapping(index=name).values():
             if not fields <= set(index["mappings"].get("properties", {})):
-                yield Finding(name, "the index lacks new fields", "start run_search_worker")
+                yield Finding(name, "the index lacks new fields", start_remedy)
         for index_name in (
             candidate
             for candidate in (name, RESTRICTED_INDEX_NAME)

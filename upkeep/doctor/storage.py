@@ -19,6 +19,7 @@ from common.limits.media import MAX_VIDEO_BYTES, MEGABYTE
 from common.storage import uploads
 from media.models import Media, State
 from upkeep.doctor.findings import Finding
+from upkeep.doctor.remedies import advise_on_disk, fit_to_processes
 from upkeep.program import PROGRAM
 
 _COMPONENT = "storage"
@@ -39,7 +40,12 @@ def check_storage() -> Iterator[Finding]:
             default_storage.delete(default_storage.save(key, ContentFile(b"doctor")))
     except Unavailable as error:
         text = f"{location} takes no files: {one_line(error.__cause__ or error)[:200]}"
-        yield Finding(_COMPONENT, text, "correct MEDIA_DIR and its owner, or the S3_… variables")
+        remedy = advise_on_disk(
+            getattr(error.__cause__, "errno", None),
+            settings.MEDIA_ROOT,
+            otherwise="correct MEDIA_DIR and its owner, or the S3_… variables",
+        )
+        yield Finding(_COMPONENT, text, remedy)
         return
     if settings.S3_BUCKET:
         from upkeep.doctor.bucket import check_bucket  # imports boto3
@@ -57,7 +63,8 @@ def check_storage() -> Iterator[Finding]:
 def _check_space() -> Finding:
     free_bytes = shutil.disk_usage(settings.MEDIA_ROOT).free
     text = f"{settings.MEDIA_ROOT} has {free_bytes // MEGABYTE:,} MB free"
-    return Finding(_COMPONENT, text, "" if free_bytes >= _MIN_FREE_BYTES else "give it more space")
+    remedy = "free space on its disk, or give it more space"
+    return Finding(_COMPONENT, text, "" if free_bytes >= _MIN_FREE_BYTES else remedy)
 
 
 def _check_shared(location: str) -> Iterator[Finding]:
@@ -76,11 +83,11 @@ def _check_videos() -> Iterator[Finding]:
     cutoff = timezone.now() - timedelta(minutes=_LATE_MINUTES)
     if count := Media.objects.filter(state=State.PROCESSING, due_at__lt=cutoff).count():
         text = f"{count} have waited for over {_LATE_MINUTES} minutes"
-        yield Finding("videos", text, f"start another {PROGRAM} run_media_worker")
+        yield Finding("videos", text, fit_to_processes(f"start another {PROGRAM} run_media_worker"))
 
 
 def _check_jobs() -> Iterator[Finding]:
     cutoff = timezone.now() - timedelta(minutes=_LATE_MINUTES)
     if count := due_jobs().filter(due_at__lt=cutoff).count():
         text = f"{count} exports or imports have waited for over {_LATE_MINUTES} minutes"
-        yield Finding("jobs", text, f"start another {PROGRAM} run_media_worker")
+        yield Finding("jobs", text, fit_to_processes(f"start another {PROGRAM} run_media_worker"))

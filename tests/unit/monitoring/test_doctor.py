@@ -44,6 +44,12 @@ def new_channels() -> Iterator[None]:
     channel.cache_clear()
 
 
+@pytest.fixture
+def separate_processes(settings: Settings) -> None:
+    """Configures a site with RabbitMQ. The checks that use this fixture do not connect to it."""
+    settings.RABBITMQ_URL = settings.RABBITMQ_URL or "amqp://127.0.0.1:1/"
+
+
 def problems(findings: Iterable[Finding]) -> list[Finding]:
     return [finding for finding in findings if finding.is_problem]
 
@@ -83,6 +89,7 @@ def test_a_storage_that_takes_no_files(settings: Settings, tmp_path: Path) -> No
     assert "takes no files" in problem.text
 
 
+@pytest.mark.usefixtures("separate_processes")
 def test_pictures_on_another_machine_and_videos_that_wait(db: None) -> None:
     Media.objects.create(id=1, user_id=1, state=State.READY, file_key="elsewhere.jpg")
     due_at = timezone.now() - timedelta(hours=1)
@@ -115,6 +122,7 @@ def test_an_unapplied_migration(db: None) -> None:
     assert problem.remedy == "manage.py migrate_databases"
 
 
+@pytest.mark.usefixtures("separate_processes")
 def test_events_that_no_relay_publishes(db: None) -> None:
     OutboxEvent.objects.create(
         id=new_id(),
@@ -130,6 +138,7 @@ def test_events_that_no_relay_publishes(db: None) -> None:
 
 
 @pytest.mark.parametrize(("minutes", "remedy"), [(0, ""), (2, "start run_outbox_relay")])
+@pytest.mark.usefixtures("separate_processes")
 def test_an_unfinished_recount(minutes: int, remedy: str, db: None) -> None:
     Recount.objects.create(due_at=timezone.now() - timedelta(minutes=minutes))
 
@@ -212,6 +221,7 @@ def test_dead_letters_of_the_embedded_broker(db: None, settings: Settings) -> No
     assert problem.remedy == "manage.py dead_letters show general_tweets"
 
 
+@pytest.mark.usefixtures("separate_processes")
 def test_messages_that_a_full_queue_refused(db: None) -> None:
     RefusedMessage.objects.create(
         queue="search_tweets", message_id="1", routing_key="tweet.created", body=b"{}", timestamp=0
@@ -304,6 +314,7 @@ def test_a_redis_that_cannot_write_its_snapshots(
     assert "can't write to its disk" in problem.text
 
 
+@pytest.mark.usefixtures("separate_processes")
 def test_live_updates_that_nobody_serves(
     transactional_db: None, alice: User, settings: Settings
 ) -> None:
