@@ -61,6 +61,7 @@ nav:
           - security.md
           - tested.md
       - Upgrade notes:
+          - releases/0.7.md
           - releases/0.6.md
           - releases/0.5.md
           - releases/0.4.md
