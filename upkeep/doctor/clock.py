@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 from django.conf import settings
+from django.db import Error
 from django.utils import timezone
 
 from common.ids import MAX_CLOCK_STEP_SECONDS, created_at, first_id_at
@@ -18,7 +19,11 @@ def check_future_posts() -> Iterator[Finding]:
         return
     future_id = first_id_at(timezone.now() + timedelta(seconds=MAX_CLOCK_STEP_SECONDS))
     future_tweets = Tweet.objects.filter(id__gte=future_id).order_by("-id")
-    if ids := list(future_tweets.values_list("id", flat=True)[:_MAX_NAMED_POSTS]):
+    try:
+        ids = list(future_tweets.values_list("id", flat=True)[:_MAX_NAMED_POSTS])
+    except Error:  # the database's own check reports an outage or a missing migration
+        return
+    if ids:
         paths = ", ".join(f"/t/{id}" for id in ids)
         yield Finding(
             "clock",
