@@ -97,6 +97,7 @@ nav:
           - decisions/posting.md
           - decisions/visibility.md
           - decisions/queries.md
+          - decisions/connections.md
           - decisions/timelines.md
           - decisions/cache.md
           - decisions/redis-cluster.md

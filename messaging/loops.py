@@ -1,6 +1,8 @@
 """The rule for every background loop: it survives any error, and pauses longer after each.
 
 The relay, the workers, the periodic jobs, the watcher and the reader of live updates follow it.
+A separate worker of RabbitMQ still exits at an error that is not an outage, because each repeated
+delivery would count towards its messages' delivery limit.
 """
 
 from collections.abc import Callable, Iterator

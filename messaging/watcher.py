@@ -18,6 +18,7 @@ from functools import partial
 
 from django.db import Error, connections
 
+from common.postgresql import pool
 from messaging import failure_log, wakeup, watches
 from messaging.listening import Listener
 from messaging.loops import Loop
@@ -64,25 +65,28 @@ class _Sleeper:
 
 class _Watcher:
     def __init__(self, using: str, stop: threading.Event) -> None:
-        self.loops: list[_Sleeper] = []
+        self.sleepers: list[_Sleeper] = []
         self.listener = Listener(using)
         self._using, self._stop = using, stop
         threading.Thread(target=self._run, name=f"watcher-{using}", daemon=True).start()
         threading.Thread(target=self._wait_for_stop, name="watcher-stop", daemon=True).start()
 
-    def mark_changed(self, loop: _Sleeper) -> None:
-        if not loop.is_changed:
-            loop.is_changed = True
+    def mark_changed(self, sleeper: _Sleeper) -> None:
+        if not sleeper.is_changed:
+            sleeper.is_changed = True
             self.listener.interrupt()
 
     def _run(self) -> None:
-        own_loop = Loop(f"watcher-{self._using}", self._stop.wait)
+        pool.keep_own_connection()  # for `LISTEN`
+        loop = Loop(f"watcher-{self._using}", self._stop.wait)
         while not self._stop.is_set():
-            with own_loop.attempt():
-                self._wait(self.loops.copy())
+            with loop.attempt():
+                self._wait(self.sleepers.copy())
                 now = time.monotonic()
-                if due_loops := [loop for loop in self.loops.copy() if loop.due_at <= now]:
-                    self._check(due_loops)
+                if due_sleepers := [
+                    sleeper for sleeper in self.sleepers.copy() if sleeper.due_at <= now
+                ]:
+                    self._check(due_sleepers)
         self.listener.close()
         connections.close_all()
 
@@ -93,38 +97,45 @@ class _Watcher:
         self.listener.interrupt()
         self._wake_all()
 
-    def _wait(self, loops: Sequence[_Sleeper]) -> None:
-        topics = {topic for loop in loops for topic in (*loop.watch.tables, loop.topic) if topic}
+    def _wait(self, sleepers: Sequence[_Sleeper]) -> None:
+        topics = {
+            topic
+            for sleeper in sleepers
+            for topic in (*sleeper.watch.tables, sleeper.topic)
+            if topic
+        }
         now = time.monotonic()
-        seconds = min((loop.due_at - now for loop in loops), default=POLL_SECONDS)
+        seconds = min((sleeper.due_at - now for sleeper in sleepers), default=POLL_SECONDS)
         try:
             woken_topics = self.listener.wait(topics, seconds)
         except Error:  # the next check runs into the outage, or has a new connection
             connections[self._using].close()
             self._stop.wait(FAST_TICK_SECONDS)
             woken_topics = None
-        for loop in loops:
-            if woken_topics is None or woken_topics & loop.watch.tables:
-                loop.is_changed = True
-            if woken_topics and loop.topic in woken_topics:
-                loop.wake()
+        for sleeper in sleepers:
+            if woken_topics is None or woken_topics & sleeper.watch.tables:
+                sleeper.is_changed = True
+            if woken_topics and sleeper.topic in woken_topics:
+                sleeper.wake()
 
-    def _check(self, loops: Sequence[_Sleeper]) -> None:
-        for loop in loops:
-            loop.is_changed = False  # before the statement, which may miss a later commit
+    def _check(self, sleepers: Sequence[_Sleeper]) -> None:
+        for sleeper in sleepers:
+            sleeper.is_changed = False  # before the statement, which may miss a later commit
         name = f"the check for work in database {self._using}"
         try:
             with self._waking_all_while_slow():
-                states = watches.check([loop.watch for loop in loops], ahead_seconds=POLL_SECONDS)
+                states = watches.check(
+                    [sleeper.watch for sleeper in sleepers], ahead_seconds=POLL_SECONDS
+                )
         except Exception as error:  # wake the loops, so that only those with the problem wait
             failure_log.record_failure(name, error)
             connections[self._using].close()
-            states = [State(has_work=True)] * len(loops)
+            states = [State(has_work=True)] * len(sleepers)
         else:
             failure_log.record_success(name)
         now = time.monotonic()
-        for loop, state in zip(loops, states, strict=True):
-            loop.update(state, now)
+        for sleeper, state in zip(sleepers, states, strict=True):
+            sleeper.update(state, now)
 
     @contextmanager
     def _waking_all_while_slow(self) -> Iterator[None]:
@@ -142,8 +153,8 @@ class _Watcher:
             done.set()
 
     def _wake_all(self) -> None:
-        for loop in self.loops.copy():
-            loop.wake()
+        for sleeper in self.sleepers.copy():
+            sleeper.wake()
 
 
 _lock = threading.Lock()
@@ -165,7 +176,7 @@ def watching(
     it first sleeps.
     """
     now = time.monotonic()
-    loop = _Sleeper(
+    sleeper = _Sleeper(
         watch=watch,
         wake=wake,
         tick_seconds=tick_seconds,
@@ -176,12 +187,12 @@ def watching(
     key = watch.using, stop
     with _lock:
         watcher = _watchers[key] = _watchers.get(key) or _Watcher(*key)
-        watcher.loops.append(loop)
+        watcher.sleepers.append(sleeper)
     watcher.listener.interrupt()
     with ExitStack() as stack:
-        stack.callback(watcher.loops.remove, loop)
+        stack.callback(watcher.sleepers.remove, sleeper)
         for table in watch.tables:
-            mark_changed = partial(watcher.mark_changed, loop)
+            mark_changed = partial(watcher.mark_changed, sleeper)
             stack.enter_context(wakeup.receiving(watch.using, table, mark_changed))
         if topic:
             stack.enter_context(wakeup.receiving(watch.using, topic, wake))

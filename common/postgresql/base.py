@@ -20,21 +20,22 @@ import logging
 import select
 import time
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from functools import cache, cached_property
 from types import TracebackType
 from typing import Any
 
 import psycopg2
 from django.db import OperationalError
-from django.db.backends.postgresql import base
 from django.db.backends.postgresql.operations import DatabaseOperations
 from django.db.utils import DatabaseErrorWrapper
-from psycopg2.errors import ReadOnlySqlTransaction
+from psycopg2.errors import InvalidParameterValue, ReadOnlySqlTransaction
 
 from common.database.queries import PreparedStatement
 from common.errors import Unavailable
 from common.postgresql import deadlines, prepared, waiting
 from common.postgresql.schema import SchemaEditor
+from common.postgresql.sharing import SharingWrapper
 from common.resilience.breakers import Breaker
 
 # This is well below the idle timeouts of firewalls and load balancers.
@@ -46,6 +47,11 @@ _LACKS_STANDBY_SQL = """
 SELECT current_setting('synchronous_standby_names') <> '' AND NOT EXISTS (
     SELECT FROM pg_stat_replication WHERE coalesce(reply_time, now()) > now() - interval '12 s'
 )
+"""
+# Without this setting, a statement that has missed its deadline keeps its place on the server.
+_END_ABANDONED_STATEMENTS_SQL = """
+SELECT set_config('client_connection_check_interval', '2s', false)
+WHERE current_setting('client_connection_check_interval', true) = '0'
 """
 
 log = logging.getLogger(__name__)
@@ -70,11 +76,15 @@ class _Operations(DatabaseOperations):
         return super().last_executed_query(cursor, sql, params)
 
 
-class DatabaseWrapper(base.DatabaseWrapper):
+class DatabaseWrapper(SharingWrapper):
     ops_class = _Operations
     SchemaEditorClass = SchemaEditor
-    health_check_enabled: bool
-    health_check_done: bool
+    shared_attributes = (
+        *SharingWrapper.shared_attributes,
+        "checked_at",
+        "_configured_servers",
+        "_server",
+    )
     checked_at = float("-inf")  # the time of the last health check
     _configured_servers: Server
     _server: Server  # the open connection's server
@@ -96,6 +106,7 @@ class DatabaseWrapper(base.DatabaseWrapper):
         if previous_primary not in (None, server):
             log.warning("the PostgreSQL primary is now %s:%s", *server)
         _primaries[configured_servers] = self._server = server
+        self.checked_at = time.monotonic()
         self._configured_servers = configured_servers
         return connection
 
@@ -129,6 +140,13 @@ class DatabaseWrapper(base.DatabaseWrapper):
         except Unavailable as error:
             raise psycopg2.OperationalError(error.message) from None
         return connection
+
+    def init_connection_state(self) -> None:
+        super().init_connection_state()
+        if deadlines.seconds() is not None:
+            # A server on Windows refuses the setting.
+            with suppress(InvalidParameterValue), self.connection.cursor() as cursor:
+                cursor.execute(_END_ABANDONED_STATEMENTS_SQL)
 
     @cached_property
     def wrap_database_errors(self) -> DatabaseErrorWrapper:

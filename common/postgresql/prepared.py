@@ -5,7 +5,7 @@ one server process, so behind a pooler statements are not prepared.
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import datetime
 from functools import cached_property
 from hashlib import sha256
@@ -15,8 +15,9 @@ from psycopg2 import errors, extensions
 
 from common.database.queries import NEXT_STATEMENT, PreparedStatement
 
-# This limit is per connection. Further statements are not prepared.
-MAX_STATEMENTS = 100
+# This limit is per connection, and a shared connection runs the statements of all services. Further
+# statements are not prepared.
+MAX_STATEMENTS = 250
 
 _TABLE_PATTERN = re.compile(r'FROM "?([a-z]+_[a-z]+)')
 _SQL_TYPES = {int: "bigint", bytes: "bytea", str: "text", list: "bigint[]", datetime: "timestamptz"}
@@ -46,6 +47,12 @@ class Connection(extensions.connection):
 
 class Cursor(extensions.cursor):
     connection: Connection
+    on_close: Callable[["Cursor"], None] | None = None  # see `common.postgresql.sharing`
+
+    def close(self) -> None:
+        super().close()
+        if self.on_close:
+            self.on_close(self)
 
     def execute(self, query: Any, vars: Any = None) -> None:
         if type(query) is not PreparedStatement:
