@@ -36,6 +36,7 @@ class Counter(ThreadingTCPServer):
         ).geturl()
         self.lock = threading.Lock()
         self.statement_count = 0
+        self.connect_count = 0
         self.disconnect_count = 0
 
 
@@ -43,6 +44,8 @@ class _Forwarder(BaseRequestHandler):
     server: Counter
 
     def handle(self) -> None:
+        with self.server.lock:
+            self.server.connect_count += 1
         with suppress(OSError), socket.create_connection(self.server.target) as database:
             for side in (self.request, database):
                 side.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)

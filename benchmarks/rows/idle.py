@@ -1,6 +1,6 @@
 """The cost of a site on one server while nothing happens, with federation off and on.
 
-Each site is watched once, and that window serves both of its rows. The two sites run one after the
+Each site is watched once, and that window serves all of its rows. The two sites run one after the
 other, because Redis does not tell whose commands took its time.
 """
 
@@ -27,6 +27,7 @@ _WINDOW_SECONDS = 60
 class _Usage(NamedTuple):
     cpu_ms_per_second: float
     statements_per_minute: int
+    connection_count: int
 
 
 _Watch = Callable[[Testbed], _Usage]
@@ -44,6 +45,11 @@ def prepare_cpu(watch: _Watch, testbed: Testbed) -> Comparison:
 def prepare_statements(watch: _Watch, testbed: Testbed) -> Comparison:
     usage = testbed.share(watch)
     return Comparison(ours=lambda: Sample(usage.statements_per_minute))
+
+
+def prepare_connections(watch: _Watch, testbed: Testbed) -> Comparison:
+    usage = testbed.share(watch)
+    return Comparison(ours=lambda: Sample(usage.connection_count))
 
 
 def _watch_servers(testbed: Testbed) -> float:
@@ -72,7 +78,8 @@ def _watch_site(testbed: Testbed, *, federates: bool) -> _Usage:
             server_pids | {"site": installation.process.pid},
             has_lost_backends=lambda: counter.disconnect_count > disconnect_count,
         )
-        usage = _Usage(cpu_ms, (counter.statement_count - statement_count) * 60 // _WINDOW_SECONDS)
+        statement_rate = (counter.statement_count - statement_count) * 60 // _WINDOW_SECONDS
+        usage = _Usage(cpu_ms, statement_rate, counter.connect_count - counter.disconnect_count)
         if not installation.process.is_running:
             raise CheckFailed(installation.process.describe_exit())
         pair.time_push()  # a site that is quiet because its workers have died must not pass
@@ -123,6 +130,17 @@ def _list_rows(prefix: str, *, federates: bool, cpu_gate: float) -> list[Row]:
             gate=12,
             goal=4,
             prepare=partial(prepare_statements, watch),
+            rounds=1,
+            warm_up=False,
+        ),
+        Row(
+            name=f"idle.{prefix}connections",
+            quantity=f"connections of an idle site to PostgreSQL, federation {state}",
+            unit="connections",
+            criterion=Criterion.MAX_VALUE,
+            gate=12,
+            goal=12,
+            prepare=partial(prepare_connections, watch),
             rounds=1,
             warm_up=False,
         ),
