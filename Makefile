@@ -15,11 +15,12 @@ DURATION ?= 30s
 PROTOC = PATH="$(CURDIR)/$(BIN):$$PATH" $(BIN)/python -m grpc_tools.protoc \
 	-Igrpc_services/generated=grpc_services/protos grpc_services/protos/*.proto
 EXPORT = $(BIN)/python -m uv export --quiet --locked --no-header --no-emit-project
-CHAOS = $(BIN)/python -m pytest --ds settings.test_embedded -q -p no:cacheprovider --full --chaos-seed $(or $(SEED),1)
+CHAOS = $(BIN)/python -m pytest --ds settings.test_embedded -q -p no:cacheprovider --full --chaos-seed $(or $(SEED),1) \
+	$(if $(FAULTS),--chaos-faults "$(FAULTS)")
 CHAOS_OF_PROCESSES = $(BIN)/python -m deploy.services install \
 	&& exec $(CHAOS) tests/chaos/test_chaos.py --chaos-seconds $(DURATION) --chaos-redis $(REDIS)
 CHAOS_OF_HOSTS = exec $(BIN)/python -m deploy.hosts run $(OWN_FILES) -- \
-	$(CHAOS) tests/chaos/test_hosts.py --chaos-hosts 3 $(if $(FAULTS),--chaos-faults "$(FAULTS)")
+	$(CHAOS) tests/chaos/test_hosts.py --chaos-hosts 3
 OWN_FILES = $(if $(FILES),--files "$(FILES)")
 DJHTML = git ls-files -z '*.html' | xargs -0 $(BIN)/python -m djhtml --tabwidth 2
 

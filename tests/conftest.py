@@ -74,9 +74,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
         help="one Redis, or a Redis Cluster (one)",
     )
     group.addoption("--chaos-hosts", type=int, choices=[3], help="use the hosts of `make hosts`")
-    group.addoption(
-        "--chaos-faults", default="kill freeze cut", help="what happens to each host (all three)"
-    )
+    group.addoption("--chaos-faults", default="", help="the faults, by their first words (all)")
     parser.addoption(
         "--topology",
         choices=["one", "services", "databases", "all"],

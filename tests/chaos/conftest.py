@@ -13,6 +13,7 @@ import pytest
 
 from deploy.local import ports
 from deploy.services.servers import PASSWORD, USER, Ports, list_servers
+from tests.chaos import privileges
 from tests.chaos.deployment import Deployment, is_ready, process_component, wait_for_all
 from tests.chaos.faults import Targets
 from tests.chaos.outside import Outside
@@ -35,11 +36,14 @@ class Chaos:
 
     seed: int
     seconds: float
+    faults: list[str]  # empty for all
 
 
 @pytest.fixture
 def chaos(request: pytest.FixtureRequest) -> Chaos:
-    return Chaos(request.config.getoption("chaos_seed"), request.config.getoption("chaos_seconds"))
+    option = request.config.getoption
+    faults = option("chaos_faults").replace(",", " ").split()
+    return Chaos(option("chaos_seed"), option("chaos_seconds"), faults)
 
 
 @pytest.fixture(scope="session")
@@ -81,6 +85,7 @@ def deployment(
             server_components[server.name].start()
             stack.callback(server_components[server.name].end)
         wait_for_all({server.name: server.is_ready for server in servers})
+        privileges.create_role(postgres_url(server_ports.postgres))
 
         proxies = {
             "postgres": Proxy(server_ports.postgres),
@@ -96,7 +101,9 @@ def deployment(
             stack.callback(proxy.close)
         users, tweets, first, second, standby_port = (ports.find_free() for _ in range(5))
         environment = {
-            "DATABASE_URL": postgres_url(proxies["postgres"].port, standby_port),
+            "DATABASE_URL": privileges.with_role(
+                postgres_url(proxies["postgres"].port, standby_port)
+            ),
             "REDIS_URL": redis_url,
             "RABBITMQ_URL": f"amqp://{USER}:{PASSWORD}@127.0.0.1:{proxies['rabbitmq'].port}/%2F",
             "ELASTICSEARCH_URL": f"http://127.0.0.1:{proxies['elasticsearch'].port}",
@@ -143,6 +150,7 @@ def deployment(
                 postgres_url=postgres_url(server_ports.postgres),
                 elasticsearch_url=f"http://127.0.0.1:{server_ports.elasticsearch}",
                 redis_port=server_ports.redis,
+                postgres_log=folder / "log" / "postgres.log",
                 cluster=cluster,
             ),
             components=[*server_components.values(), *processes],

@@ -4,9 +4,10 @@ import random
 import signal
 import subprocess
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass, field
 from functools import partial
+from pathlib import Path
 
 import psycopg2
 import redis
@@ -14,9 +15,12 @@ from elasticsearch import Elasticsearch
 
 from deploy.local.redis_cluster import RedisClusterServers
 from deploy.services.launching import BASE_ENVIRONMENT
+from tests.chaos import privileges
 from tests.support.plugins.programs import require_program
 from tests.support.servers.components import Component
 from tests.support.servers.proxy import Proxy
+
+REVOKE = "revoke"
 
 
 @dataclass(frozen=True)
@@ -30,6 +34,7 @@ class Targets:
     postgres_url: str
     elasticsearch_url: str
     redis_port: int
+    postgres_log: Path
     cluster: RedisClusterServers | None = None  # if set, it replaces the single Redis server
 
     def redis_ports(self) -> list[int]:
@@ -45,13 +50,25 @@ class Fault:
     target: str
     inject: Callable[[], object] = field(repr=False)
 
+    @property
+    def verb(self) -> str:
+        return self.kind.split()[0]
+
     def __str__(self) -> str:
         return f"{self.kind} {self.target}"
 
 
-def plan(targets: Targets, rng: random.Random, *, max_pause: float) -> Iterator[Fault]:
-    """Yields endless faults: first one of each kind, then rounds of all of them."""
+def plan(
+    targets: Targets, rng: random.Random, *, max_pause: float, only: Collection[str] = ()
+) -> Iterator[Fault]:
+    """Yields endless faults: first one of each kind, then rounds of all of them.
+
+    `only` chooses faults by their first word, such as "kill".
+    """
     faults = list(_list_faults(targets, rng, max_pause))
+    verbs = {fault.verb for fault in faults}
+    assert set(only) <= verbs, f"FAULTS must be some of: {' '.join(sorted(verbs))}"
+    faults = [fault for fault in faults if fault.verb in (only or verbs)]
     kinds = sorted({fault.kind for fault in faults})
     first = [rng.choice([fault for fault in faults if fault.kind == kind]) for kind in kinds]
     rng.shuffle(first)
@@ -75,6 +92,15 @@ def _list_faults(targets: Targets, rng: random.Random, max_pause: float) -> Iter
         time.sleep(rng.uniform(1, max_pause))
         refuse(False)
 
+    def revoke(privilege: str, table: str) -> None:
+        execute = partial(privileges.execute, targets.postgres_url)
+        try:
+            with privileges.until_refused(targets.postgres_log, table):
+                _retry(lambda: execute(f"REVOKE {privilege} ON {table} FROM {privileges.ROLE}"))
+            time.sleep(rng.uniform(1, max_pause))
+        finally:
+            _retry(lambda: execute(f"GRANT {privilege} ON {table} TO {privileges.ROLE}"))
+
     for component in targets.processes:
         yield Fault("kill process", component.name, partial(kill, component))
         yield Fault("pause process", component.name, partial(pause, component))
@@ -90,6 +116,8 @@ def _list_faults(targets: Targets, rng: random.Random, max_pause: float) -> Iter
     yield Fault("raise an alarm of", "rabbitmq", lambda: while_refused(partial(_alarm, targets)))
     yield Fault("kill with messages unconfirmed", "rabbitmq", lambda: _kill_unconfirmed(targets))
     yield Fault("drop connections", "postgres", lambda: _drop_connections(targets))
+    for privilege, table in privileges.BACKGROUND_PRIVILEGES:
+        yield Fault(REVOKE, f"{privilege} on {table}", partial(revoke, privilege, table))
     if targets.cluster is not None:
         yield from _list_cluster_faults(targets.cluster, rng)
 

@@ -15,7 +15,7 @@ import redis
 from deploy.local.conditions import wait_until
 from tests.chaos.conftest import Chaos, print_line
 from tests.chaos.deployment import Deployment, is_ready
-from tests.chaos.faults import plan
+from tests.chaos.faults import REVOKE, plan
 from tests.chaos.ledgers import (
     compare_media,
     compare_notifications,
@@ -26,6 +26,7 @@ from tests.chaos.load import Person
 from tests.chaos.newcomers import Newcomers
 from tests.chaos.outside import Outside
 from tests.chaos.people import SHORT_NODES, in_flight, seed_people
+from tests.chaos.privileges import BACKGROUND_PRIVILEGES, count_refusals
 from tests.chaos.remote import RemotePeople
 from tests.chaos.site import START_SECONDS
 from tests.chaos.verdict import (
@@ -101,7 +102,8 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         partial(print_line, capsys),
         word="Chaos",
     ):
-        for fault in plan(deployment.targets, draw, max_pause=6.0 if is_short else 20.0):
+        max_pause = 6.0 if is_short else 20.0
+        for fault in plan(deployment.targets, draw, max_pause=max_pause, only=chaos.faults):
             time.sleep(draw.uniform(0.5, 3.0))
             if time.monotonic() > ends_at:
                 break
@@ -147,6 +149,11 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         capsys, f"chaos: also checked {pushes} pushes, {previews} link previews and {dict(written)}"
     )
     print_line(capsys, f"chaos: checked these activities of federation: {dict(remote.checked)}")
+    refusals = {
+        table: count_refusals(deployment.targets.postgres_log, table)
+        for _, table in BACKGROUND_PRIVILEGES
+    }
+    print_line(capsys, f"chaos: statements refused for lack of a privilege: {refusals}")
     accepted = [
         web
         for web in deployment.webs
@@ -184,6 +191,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert written.keys() == STORED_WRITES_SQL.keys()
     assert answers["200"] > 100
     assert happened.total() >= 5
+    assert any(refusals.values()) == (REVOKE in happened)
     compared = dict(re.findall(r"^(\w+): (\d+) ", audit.stdout, re.MULTILINE))
     assert compared, audit.stdout
     assert "0" not in compared.values(), audit.stdout

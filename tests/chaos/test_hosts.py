@@ -69,10 +69,10 @@ class Outage:
 
 
 def test_the_site_survives_the_loss_of_any_host(
-    chaos: Chaos, tmp_path: Path, pytestconfig: pytest.Config, capsys: pytest.CaptureFixture[str]
+    chaos: Chaos, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    kinds = pytestconfig.getoption("--chaos-faults").replace(",", " ").split()
-    if not kinds or not set(kinds) <= FAULTS.keys():
+    kinds = chaos.faults or list(FAULTS)
+    if not set(kinds) <= FAULTS.keys():
         pytest.fail(f"FAULTS must be some of: {' '.join(FAULTS)}", pytrace=False)
     print_line(capsys, f"chaos: three hosts, seed {chaos.seed}")
     draw, site, stop = random.Random(chaos.seed), ThreeHosts(tmp_path), threading.Event()
