@@ -30,6 +30,7 @@ from common.errors import ServiceError, TooMany, Unavailable
 from common.http.throttling import client_address
 from common.ids import parse_id
 from twitter_project import admin_index, admin_login
+from upkeep.health import read_health
 from upkeep.version import describe_version
 from web import zones
 from web.identities import describe_provider
@@ -93,6 +94,18 @@ class Site(AdminSite):
             "waiting": SimpleLazyObject(partial(_find_waiting, request)),
             "microblog_version": describe_version(),
         }
+
+    def index(
+        self, request: HttpRequest, extra_context: dict[str, Any] | None = None
+    ) -> TemplateResponse:
+        """Adds the site's health for administrators."""
+        context = dict(extra_context or {})
+        if cast(User, request.user).is_superuser:
+            context |= {
+                "health": read_health(),
+                "has_separate_workers": bool(settings.RABBITMQ_URL),
+            }
+        return super().index(request, context)
 
     def get_app_list(self, request: HttpRequest, app_label: str | None = None) -> list[Any]:
         apps = super().get_app_list(request, app_label)

@@ -1,26 +1,30 @@
 """Checks the age of the newest backup, because nobody notices a failing nightly job."""
 
+import os
 from collections.abc import Iterator
 from datetime import datetime, timedelta
+from pathlib import Path
 
 from django.conf import settings
 from django.utils import timezone
 from django.utils.timesince import timesince
 
+from upkeep.backups import receipt
 from upkeep.backups.creating import ForeignFolder, read_history
 from upkeep.backups.manifest import Manifest
 from upkeep.backups.reporting import describe_count
 from upkeep.doctor.findings import Finding
 from upkeep.program import PROGRAM
+from upkeep.symptoms import Symptom
 
 MAX_AGE = timedelta(days=2)
+_REMEDY = f"run the scheduled `{PROGRAM} backup` now, and read its output"
 
 
 def check_backups() -> Iterator[Finding]:
     folder = settings.BACKUP_DIR
     if folder is None:
         return
-    remedy = f"run the scheduled `{PROGRAM} backup` now, and read its output"
     try:
         newest = read_history(folder).newest if folder.exists() else None
     except OSError as error:
@@ -31,13 +35,32 @@ def check_backups() -> Iterator[Finding]:
         yield Finding("backup", error.problem, "move them to another folder, or correct BACKUP_DIR")
         return
     if newest is None:
-        yield Finding("backup", f"{folder} has no backup of this site", remedy, is_warning=True)
-        return
-    manifest = Manifest.read(newest)
-    created_at = datetime.fromisoformat(manifest.created_at)
+        yield _report_missing(f"{folder} has no backup of this site")
+    else:
+        yield from _check_newest(folder, Manifest.read(newest))
+
+
+def check_backups_from_site() -> Iterator[Finding]:
+    """Works like `check_backups`, but reads the receipt if this process cannot see the folder."""
+    folder = settings.BACKUP_DIR
+    if folder is None or os.access(folder, os.R_OK | os.X_OK):
+        yield from check_backups()
+    elif newest := receipt.find():
+        yield from _check_newest(folder, newest)
+    else:
+        yield _report_missing(f"no backup to {folder} is recorded")
+
+
+def _report_missing(text: str) -> Finding:
+    return Finding("backup", text, _REMEDY, is_warning=True, symptom=Symptom.NO_BACKUP)
+
+
+def _check_newest(folder: Path, backup: Manifest | receipt.Receipt) -> Iterator[Finding]:
+    created_at = datetime.fromisoformat(backup.created_at)
     age = timesince(created_at, depth=1).replace("\xa0", " ")
-    is_old = timezone.now() - created_at > MAX_AGE
-    yield Finding("backup", f"the newest in {folder} is {age} old", remedy if is_old else "")
-    if manifest.lost_files:
-        text = f"the newest lacks {describe_count(manifest.lost_files, 'media file')}"
+    remedy = _REMEDY if timezone.now() - created_at > MAX_AGE else ""
+    text = f"the newest in {folder} is {age} old"
+    yield Finding("backup", text, remedy, symptom=Symptom.OLD_BACKUP)
+    if backup.lost_files:
+        text = f"the newest lacks {describe_count(backup.lost_files, 'media file')}"
         yield Finding("backup", text, f"check MEDIA_DIR, and run {PROGRAM} audit")

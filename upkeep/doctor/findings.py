@@ -2,12 +2,13 @@
 
 import time
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from django.conf import settings
 
 from messaging.worker import Worker
 from upkeep.program import PROGRAM
+from upkeep.symptoms import Symptom
 
 TIMEOUT_SECONDS = 3.0  # how long a check waits for a server's response
 
@@ -18,6 +19,8 @@ class Finding:
     text: str
     remedy: str = ""
     is_warning: bool = False  # True if the operator may have intended this state
+    # The admin's words for it, if they differ from those of its check in `from_site.py`
+    symptom: Symptom | None = field(default=None, compare=False)
 
     @property
     def is_problem(self) -> bool:
@@ -63,4 +66,4 @@ def check_version(
 def check_dead_letters(worker: Worker, count: int) -> Iterator[Finding]:
     if count:
         remedy = f"{PROGRAM} dead_letters show {worker.queue}"
-        yield Finding(worker.queue, f"{count} dead letters", remedy)
+        yield Finding(worker.queue, f"{count} dead letters", remedy, symptom=Symptom.FAILED_WORK)

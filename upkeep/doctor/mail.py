@@ -6,6 +6,7 @@ whether sending works.
 
 import smtplib
 from collections.abc import Iterator
+from contextlib import suppress
 from datetime import timedelta
 
 from django.conf import settings
@@ -20,6 +21,7 @@ from common.errors import one_line
 from common.mail_checks import check_login, check_sender
 from common.smtp import EmailBackend
 from upkeep.doctor.findings import Finding
+from upkeep.symptoms import Symptom
 
 _LATE_MINUTES = 15
 _MAX_COUNT = 1000  # no query reads more rows
@@ -49,7 +51,8 @@ def check_mail() -> Iterator[Finding]:
         return
     if settings.EMAIL_URL:
         yield from _check_server(sender)
-    yield from check_mail_queue()
+    with suppress(Error):  # the database's own check reports it
+        yield from check_mail_queue()
 
 
 def _check_server(sender: str) -> Iterator[Finding]:
@@ -114,15 +117,12 @@ def _find_waiting_recipient() -> str | None:
 
 def check_mail_queue() -> Iterator[Finding]:
     """Reports late and dropped mails. It makes four bounded queries, and asks no mail server."""
-    try:
-        late_count = _count_late()
-        expired_count = _count_dropped(DroppedMails.Cause.EXPIRED)
-        refused_count = _count_dropped(DroppedMails.Cause.REFUSED)
-    except Error:  # the database's own check reports it
-        return
+    late_count = _count_late()
+    expired_count = _count_dropped(DroppedMails.Cause.EXPIRED)
+    refused_count = _count_dropped(DroppedMails.Cause.REFUSED)
     if late_count:
         text = f"e-mails that have waited for over {_LATE_MINUTES} minutes"
-        yield _report_count(text, late_count, _SERVER_REMEDY)
+        yield _report_count(text, late_count, _SERVER_REMEDY, Symptom.LATE_MAILS)
     else:
         yield Finding("mail", f"sent as {settings.DEFAULT_FROM_EMAIL}, none is late")
 
@@ -148,6 +148,8 @@ def _count_dropped(cause: DroppedMails.Cause) -> int:
     return sum(records.values_list("count", flat=True)[:_MAX_COUNT])
 
 
-def _report_count(text: str, count: int, remedy: str) -> Finding:
+def _report_count(
+    text: str, count: int, remedy: str, symptom: Symptom = Symptom.DROPPED_MAILS
+) -> Finding:
     number = str(count) if count < _MAX_COUNT else f"{_MAX_COUNT} or more"
-    return Finding("mail", f"{text}: {number}", remedy, is_warning=bool(remedy))
+    return Finding("mail", f"{text}: {number}", remedy, is_warning=bool(remedy), symptom=symptom)

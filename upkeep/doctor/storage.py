@@ -1,10 +1,12 @@
 """Checks that the media storage accepts files, and that all machines share the same storage."""
 
+import os
 import secrets
 import shutil
 from collections.abc import Iterator
 from contextlib import suppress
 from datetime import timedelta
+from pathlib import Path
 from typing import Any, cast
 
 from django.conf import settings
@@ -18,9 +20,11 @@ from common.errors import Unavailable, one_line
 from common.limits.media import MAX_VIDEO_BYTES, MEGABYTE
 from common.storage import uploads
 from media.models import Media, State
+from upkeep.disks import FULL_ERRORS, find_write_error
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.remedies import advise_on_disk, fit_to_processes
 from upkeep.program import PROGRAM
+from upkeep.symptoms import Symptom
 
 _COMPONENT = "storage"
 _SAMPLE_SIZE = 50  # enough recent uploads to have come through every machine
@@ -29,7 +33,7 @@ _LATE_MINUTES = 15
 
 
 def check_storage() -> Iterator[Finding]:
-    if not {"media", "web"} & set(settings.SERVICES):
+    if not _uses_storage():
         return
     location = (
         f"the bucket {settings.S3_BUCKET}" if settings.S3_BUCKET else str(settings.MEDIA_ROOT)
@@ -56,15 +60,42 @@ def check_storage() -> Iterator[Finding]:
         yield _check_space()
     with suppress(DatabaseError):  # the database has a check of its own
         yield from _check_shared(location)
+        yield from check_media_work()
+
+
+def check_media_folder() -> Iterator[Finding]:
+    """Checks that the media folder would take files, without writing one."""
+    if not _uses_storage() or settings.S3_BUCKET:
+        return
+    folder = settings.MEDIA_ROOT
+    if code := find_write_error(folder):
+        remedy = advise_on_disk(code, folder, otherwise="correct MEDIA_DIR and its owner")
+        symptom = Symptom.LOW_SPACE if code in FULL_ERRORS else None
+        text = f"{folder} takes no files: {os.strerror(code)}"
+        yield Finding(_COMPONENT, text, remedy, symptom=symptom)
+    else:
+        yield _check_space()
+
+
+def check_media_work() -> Iterator[Finding]:
+    if _uses_storage():
         yield from _check_videos()
         yield from _check_jobs()
 
 
+def _uses_storage() -> bool:
+    return bool({"media", "web"} & set(settings.SERVICES))
+
+
 def _check_space() -> Finding:
-    free_bytes = shutil.disk_usage(settings.MEDIA_ROOT).free
+    folder = Path(settings.MEDIA_ROOT).absolute()  # the first upload creates it
+    existing_folder = next(path for path in (folder, *folder.parents) if path.exists())
+    free_bytes = shutil.disk_usage(existing_folder).free
     text = f"{settings.MEDIA_ROOT} has {free_bytes // MEGABYTE:,} MB free"
-    remedy = "free space on its disk, or give it more space"
-    return Finding(_COMPONENT, text, "" if free_bytes >= _MIN_FREE_BYTES else remedy)
+    remedy = (
+        "" if free_bytes >= _MIN_FREE_BYTES else "free space on its disk, or give it more space"
+    )
+    return Finding(_COMPONENT, text, remedy, symptom=Symptom.LOW_SPACE)
 
 
 def _check_shared(location: str) -> Iterator[Finding]:

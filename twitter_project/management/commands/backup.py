@@ -9,7 +9,7 @@ from common.command_options import count
 from twitter_project import env_file
 from twitter_project.folders import refuse_root
 from upkeep import data_lock
-from upkeep.backups import creating, replaced_sites
+from upkeep.backups import creating, receipt, replaced_sites
 from upkeep.backups import folder as folders
 from upkeep.backups.databases import Unreadable
 from upkeep.backups.manifest import MEDIA
@@ -65,6 +65,10 @@ class Command(BaseCommand):
             f"{manifest.files:,} files with {describe_size(manifest.bytes)}, "
             f"of which {describe_size(backup.new_bytes)} take new space."
         )
+        try:
+            receipt.write(folder, manifest)
+        except OSError as error:  # old backups must still be deleted, above all on a full disk
+            report.info(f"The admin's first page may not know of this backup: {error}")
         if history.replaced_site_backups:
             with explain_errors("the new backup is complete, but those of the replaced site stay"):
                 subfolder = replaced_sites.move_aside(history.replaced_site_backups)

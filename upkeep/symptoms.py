@@ -1,0 +1,66 @@
+"""The problems that the admin's first page names, in words for people who do not run a server."""
+
+from enum import Enum
+
+
+class Symptom(Enum):
+    """Each member has a title, and a text with the consequence and the remedy."""
+
+    LATE_MAILS = (
+        "E-mails are late.",
+        "Members are waiting for them, perhaps for a link to a new password. Check at your mail "
+        "provider that the account works and that its quota is not used up. If both are fine, ask "
+        "your operator to check the mail settings.",
+    )
+    DROPPED_MAILS = (
+        "Some e-mails were never sent.",
+        "Check the account and its quota at your mail provider. Then ask members who are waiting "
+        "for a link to request a new one. This notice goes away three days after the last loss.",
+    )
+    STALLED_WORK = (
+        "Work in the background stands still.",
+        "New posts may be missing from Home, the search or notifications, and videos or exports "
+        "may wait. Nothing is lost. If this lasts, ask your operator to read the log and restart "
+        "the site.",
+    )
+    FAILED_WORK = (
+        "Some work in the background has failed.",
+        "A few posts may be missing from Home, the search or notifications. The site has kept that "
+        "work. Ask your operator to fix the cause and to let the site try again.",
+    )
+    LOW_SPACE = (
+        "The server has little free space.",
+        "On a full disk, nobody can post or upload. Ask your operator to delete files that are not "
+        "needed, or to get a larger disk.",
+    )
+    UNWRITABLE_DISK = (
+        "The server cannot store files.",
+        "Uploads fail. Ask your operator to check the disk.",
+    )
+    BROKEN_SEARCH = (
+        "The search does not work properly.",
+        "No post is lost. Ask your operator to repair the search.",
+    )
+    NO_BACKUP = (
+        "The site knows of no backup.",
+        "Without one, everything is lost if the server breaks. After an installation, an upgrade "
+        "or a move, this notice goes away with the next nightly backup. If it stays, ask your "
+        "operator to set up backups.",
+    )
+    OLD_BACKUP = (
+        "The newest backup is more than two days old.",
+        "If the server breaks, everything since then is lost. Ask your operator to make a backup "
+        "now, and to find out why the nightly one fails.",
+    )
+    FAULTY_BACKUP = (
+        "Something is wrong with the backups.",
+        "They may not be enough to restore the site. Ask your operator to check them.",
+    )
+    FAILED_CHECK = (
+        "A part of the site could not be checked.",
+        "A database or a disk may be out of order. If this lasts, tell your operator.",
+    )
+
+    def __init__(self, title: str, advice: str) -> None:
+        self.title = title
+        self.advice = advice
