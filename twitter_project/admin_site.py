@@ -38,6 +38,8 @@ from web.identities import describe_provider
 View = TypeVar("View", bound=Callable[..., Any])
 
 _ZONE_COOKIE = "admin_zone"  # admin_zone.js sets it
+# On a phone, admin.css shows each row of these lists as a card.
+_CARD_MODELS = ("application", "case", "invitation", "user")
 
 
 class OwnPasswordForm(AdminPasswordChangeForm):
@@ -90,6 +92,7 @@ class Site(AdminSite):
             "site_title": profile.name,
             "site_icon": profile.images["icon"] if has_pages else "",
             "site_accent": profile.accent if has_pages else "",
+            "card_models": _CARD_MODELS,
             "sends_email": texts.can_send(),
             "waiting": SimpleLazyObject(partial(_find_waiting, request)),
             "microblog_version": describe_version(),
