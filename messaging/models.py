@@ -77,6 +77,8 @@ class QueuedMessage(models.Model):
     routing_key = models.CharField(max_length=64)
     body = models.BinaryField()
     traceparent = models.CharField(max_length=55, null=True)  # noqa: DJ001 null without tracing
+    # when an operator last sent it back from the dead letters
+    sent_back_at = models.DateTimeField(null=True)
 
     class Meta:
         indexes: ClassVar = [models.Index(fields=["queue", "id"], name="messaging_queued_order")]

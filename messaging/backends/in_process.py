@@ -14,6 +14,7 @@ from typing import Any
 import orjson
 from django.db import close_old_connections, connections
 from django.db.models import QuerySet
+from django.utils import timezone
 
 from common import embedded_backends
 from common.database.queries import fetch
@@ -175,7 +176,9 @@ class InProcessBroker:
             .order_by("id")
             .values_list("id", flat=True)[:limit]
         )
-        count = QueuedMessage.objects.filter(id__in=list(ids)).update(queue=worker.queue)
+        count = QueuedMessage.objects.filter(id__in=list(ids)).update(
+            queue=worker.queue, sent_back_at=timezone.now()
+        )
         self._wake(worker.queue)
         return count
 

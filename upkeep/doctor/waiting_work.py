@@ -72,21 +72,29 @@ def _check_embedded_queues(component: str, using: str) -> Iterator[Finding]:
     are_empty = True
     for name, worker in workers().items():
         messages = QueuedMessage.objects.using(using).filter(queue=worker.queue).order_by("id")
-        if (message_id := messages.values_list("message_id", flat=True).first()) is not None:
+        if oldest := messages.values_list("message_id", "sent_back_at").first():
             are_empty = False
             remedy = fit_to_processes(f"start run_{name.partition('.')[0]}_worker")
-            yield _describe_queue(worker.queue, _format_count(messages), message_id, remedy)
+            yield _describe_queue(
+                worker.queue, _format_count(messages), _find_start(*oldest), remedy
+            )
         dead_letters = QueuedMessage.objects.using(using).filter(queue=dead_queue(worker.queue))
         yield from check_dead_letters(worker, dead_letters[:_MAX_COUNT].count())
     if are_empty:
         yield Finding(component, "queues empty")
 
 
-def _describe_queue(queue: str, count: str, oldest_id: str, remedy: str) -> Finding:
-    """Reads the age from the message's id, which has the time of its event."""
-    if not re.fullmatch(ids.ID_PATTERN, oldest_id):
+def _find_start(message_id: str, sent_back_at: datetime | None) -> datetime | None:
+    """Returns the time at which a message began to wait. Its id has the time of its event."""
+    if sent_back_at:
+        return sent_back_at
+    return ids.created_at(int(message_id)) if re.fullmatch(ids.ID_PATTERN, message_id) else None
+
+
+def _describe_queue(queue: str, count: str, waits_since: datetime | None, remedy: str) -> Finding:
+    if waits_since is None:
         return Finding(queue, f"{count} messages")
-    age = max(0.0, (timezone.now() - ids.created_at(int(oldest_id))).total_seconds())
+    age = max(0.0, (timezone.now() - waits_since).total_seconds())
     text = f"{count} messages, the oldest {age:.0f} s old"
     return Finding(queue, text, remedy if age > MAX_QUEUE_SECONDS else "")
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 import pytest
+from django.core.management import call_command
 from django.db import OperationalError, ProgrammingError
 from django.utils import timezone
 from pytest_django import Settings
@@ -11,6 +12,7 @@ from pytest_django import Settings
 from common.ids import first_id_at, new_id
 from common.live import presence
 from media.models import Media, State
+from messaging.broker import dead_queue
 from messaging.models import OutboxEvent, QueuedMessage, RefusedMessage
 from tweets.models import Recount
 from upkeep import doctor
@@ -55,6 +57,16 @@ def test_it_reports_the_age_of_a_queues_oldest_message(minutes: int, remedy: str
     text, _, age = finding.text.removesuffix(" s old").rpartition(" ")
     assert (text, int(age) // 60) == ("2 messages, the oldest", minutes)
     assert finding.remedy == remedy
+
+
+@pytest.mark.demo
+def test_a_dead_letter_waits_from_the_time_at_which_it_is_sent_back(db: None) -> None:
+    enqueue(dead_queue("search_tweets"), minutes_ago=60)
+
+    call_command("dead_letters", "send-back", "search_tweets")
+
+    assert find("search_tweets").text.startswith("1 messages, the oldest")
+    assert find("search_tweets").remedy == ""
 
 
 def test_it_stops_counting_a_long_queue(db: None) -> None:
