@@ -65,8 +65,9 @@ def test_a_dead_letter_waits_from_the_time_at_which_it_is_sent_back(db: None) ->
 
     call_command("dead_letters", "send-back", "search_tweets")
 
-    assert find("search_tweets").text.startswith("1 messages, the oldest")
-    assert find("search_tweets").remedy == ""
+    finding = find("search_tweets")
+    assert finding.text.startswith("1 messages, the oldest")
+    assert finding.remedy == ""
 
 
 def test_it_stops_counting_a_long_queue(db: None) -> None:

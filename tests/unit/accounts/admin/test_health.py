@@ -7,12 +7,13 @@ from datetime import timedelta
 from pathlib import Path
 
 import pytest
-from django.db import connection, transaction
+from django.db import connection
 from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
 
 from accounts.models import DroppedMails, QueuedMail
+from common.database.transactions import atomic
 from common.ids import new_id
 from media.models import Media, State
 from messaging.broker import dead_queue
@@ -163,7 +164,7 @@ def test_the_page_does_not_wait_for_a_locked_table(
     stall_outbox()
     monkeypatch.setattr(health, "WAIT_SECONDS", 0.5)
 
-    with transaction.atomic(), connection.cursor() as cursor:
+    with atomic("messaging"), connection.cursor() as cursor:
         cursor.execute("LOCK messaging_outboxevent")
         started_at = time.monotonic()
         pages = [browser.get("/admin/").text for _ in range(3)]
