@@ -1,6 +1,6 @@
 """The checks that the running site makes of itself. They only read the databases and the disk."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
 
@@ -20,9 +20,9 @@ from upkeep.symptoms import Symptom
 def find_problems() -> Iterator[Finding]:
     """Yields the findings that have a remedy, each with a symptom.
 
-    The disk comes first, so that a hanging database does not hide a full disk, which may be why.
+    The disk comes first, so that a hanging database does not hide a full disk.
     """
-    checks = [
+    checks: list[tuple[str, Callable[[], Iterator[Finding]], Symptom]] = [
         ("storage", check_media_folder, Symptom.UNWRITABLE_DISK),
         ("search index", partial(check_search_index, max_scan_bytes=0), Symptom.BROKEN_SEARCH),
         ("backup", check_backups_from_site, Symptom.FAULTY_BACKUP),

@@ -3,6 +3,7 @@
 import threading
 import time
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from datetime import timedelta
 from pathlib import Path
 
@@ -13,7 +14,6 @@ from django.utils import timezone
 from pytest_django import Settings
 
 from accounts.models import DroppedMails, QueuedMail
-from common.database.transactions import atomic
 from common.ids import new_id
 from media.models import Media, State
 from messaging.broker import dead_queue
@@ -164,8 +164,8 @@ def test_the_page_does_not_wait_for_a_locked_table(
     stall_outbox()
     monkeypatch.setattr(health, "WAIT_SECONDS", 0.5)
 
-    with atomic("messaging"), connection.cursor() as cursor:
-        cursor.execute("LOCK messaging_outboxevent")
+    with closing(connection.get_new_connection(connection.get_connection_params())) as other:
+        other.cursor().execute("LOCK messaging_outboxevent")
         started_at = time.monotonic()
         pages = [browser.get("/admin/").text for _ in range(3)]
         assert time.monotonic() - started_at < 4
