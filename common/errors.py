@@ -110,6 +110,11 @@ class NodeReadOnly(NodeDown, redis.exceptions.ReadOnlyError):
     """A node of a Redis Cluster refuses writes, for example because it is full."""
 
 
+def is_outage(error: BaseException) -> bool:
+    """Returns whether a server is down, so that the same work may succeed later."""
+    return isinstance(error, (Unavailable, *OUTAGES))
+
+
 def one_line(error: object) -> str:
     """Returns the error's text on one line, for commands. Drivers' errors have several lines."""
     return " ".join(str(error).split())

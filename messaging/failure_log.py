@@ -9,7 +9,7 @@ import threading
 import time
 from dataclasses import dataclass, field
 
-from common.errors import OUTAGES, Unavailable, one_line
+from common.errors import is_outage, one_line
 
 REMINDER_SECONDS = 60.0
 
@@ -30,11 +30,11 @@ _failures: dict[str, _Failure] = {}
 
 
 def record_failure(loop: str, error: Exception) -> None:
-    is_outage, now = isinstance(error, (Unavailable, *OUTAGES)), time.monotonic()
+    now = time.monotonic()
     # All loops share the outage of a server. Any other error belongs to its loop.
-    key = _name_client(error) if is_outage else f"{loop} {type(error).__name__}"
+    key = _name_client(error) if is_outage(error) else f"{loop} {type(error).__name__}"
     with _lock:
-        failure = _failures.setdefault(key, _Failure(is_outage))
+        failure = _failures.setdefault(key, _Failure(is_outage(error)))
         if not failure.loops:
             failure.began_at, failure.is_logged = now, False
         failure.loops.add(loop)
@@ -45,7 +45,7 @@ def record_failure(loop: str, error: Exception) -> None:
                 "still failing after %.0f s (%s): %s",
                 now - failure.began_at, ", ".join(sorted(failure.loops)), one_line(error),
             )  # fmt: skip
-        elif is_outage:
+        elif is_outage(error):
             log.warning("%s: a server is down, retrying: %s", loop, one_line(error))
         else:
             log.error("%s failed, retrying", loop, exc_info=error)

@@ -12,7 +12,7 @@ from django.core.management import CommandError, execute_from_command_line, load
 from django.db import DatabaseError
 from environs import EnvError
 
-from common.errors import OUTAGES, ServiceError, Unavailable, one_line
+from common.errors import OUTAGES, ServiceError, is_outage, one_line
 from twitter_project import env_file, folders
 from upkeep.program import INSTALLED_NAME, PROGRAM
 from upkeep.version import describe_version
@@ -86,14 +86,13 @@ def _choose_settings(*, may_lack_file: bool = True) -> None:
 
 
 def _exit_on_server_error(error: Exception) -> None:
-    is_outage = isinstance(error, (Unavailable, *OUTAGES))
-    text = f"a server does not answer: {one_line(error)}" if is_outage else one_line(error)
+    text = f"a server does not answer: {one_line(error)}" if is_outage(error) else one_line(error)
     if not apps.ready:
         sys.exit(text)
     from upkeep.unmigrated import UNMIGRATED_MESSAGE, is_unmigrated  # needs the settings
 
     if is_unmigrated():
         sys.exit(UNMIGRATED_MESSAGE)
-    if isinstance(error, DatabaseError) and not is_outage:
+    if isinstance(error, DatabaseError) and not is_outage(error):
         raise error
     sys.exit(text)
