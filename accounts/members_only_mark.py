@@ -15,11 +15,11 @@ def store_or_check() -> None:
     if not settings.MEMBERS_ONLY:
         raise CommandError(
             "this site is for members only, but MEMBERS_ONLY is not on: set MEMBERS_ONLY=on, or "
-            "run manage.py open_site to publish what the members have written"
+            f"run {settings.PROGRAM} open_site to publish what the members have written"
         )
     if not _has_table():
         raise CommandError(
-            "MEMBERS_ONLY needs a migrated database: run manage.py migrate_databases"
+            f"MEMBERS_ONLY needs a migrated database: run {settings.PROGRAM} migrate_databases"
         )
     SiteProfile.objects.update_or_create(id=SiteProfile.ID, defaults={"was_members_only": True})
 

@@ -1,6 +1,7 @@
 """The entry point of `manage.py`, which is named `microblog` in an installed package."""
 
 import os
+import re
 import sys
 from collections.abc import Sequence
 from pathlib import Path
@@ -10,10 +11,11 @@ from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import CommandError, execute_from_command_line, load_command_class
 from django.db import DatabaseError
-from environs import EnvError
+from environs import EnvError, EnvValidationError
 
 from common.errors import OUTAGES, ServiceError, is_outage, one_line
 from twitter_project import env_file, folders
+from upkeep import variable_sources
 from upkeep.program import INSTALLED_NAME, PROGRAM
 from upkeep.version import describe_version
 
@@ -21,6 +23,13 @@ _SETTINGS_VARIABLE = env_file.SETTINGS_VARIABLE
 # These commands write the installation's `.env`, so they start without settings and call `set_up`
 # later.
 _SITE_CREATING_COMMANDS = ("init", "restore")
+# Our words for the messages of environs that do not begin with "Must".
+_REQUIREMENTS = {
+    "Not a valid boolean.": "must be on or off",
+    "Not a valid integer.": "must be a whole number",
+    "Not a valid number.": "must be a number",
+    "Special numeric values (nan or infinity) are not permitted.": "must be a finite number",
+}
 
 
 def run(arguments: Sequence[str]) -> None:
@@ -36,12 +45,17 @@ def run(arguments: Sequence[str]) -> None:
         _execute([PROGRAM, *arguments[1:]])
     except (DatabaseError, ServiceError, *OUTAGES) as error:
         _exit_on_server_error(error)
-    except (EnvError, ImproperlyConfigured, OSError) as error:
-        sys.exit(one_line(error))
+    except EnvValidationError as error:
+        sys.exit(_explain_invalid_variable(error))
+    except (EnvError, ImproperlyConfigured) as error:
+        sys.exit(variable_sources.add_to_message(one_line(error)))
+    except OSError as error:
+        sys.exit(f"{one_line(error)}{variable_sources.format_cause(error)}")
     except ModuleNotFoundError as error:
         if not f"{os.environ.get(_SETTINGS_VARIABLE)}.".startswith(f"{error.name}."):
             raise
-        sys.exit(f"{_SETTINGS_VARIABLE}: there is no module {error.name}")
+        variable = variable_sources.describe(_SETTINGS_VARIABLE)
+        sys.exit(f"{variable}: there is no module {error.name}")
     except KeyboardInterrupt:
         sys.exit("interrupted")
 
@@ -85,13 +99,27 @@ def _choose_settings(*, may_lack_file: bool = True) -> None:
     os.environ.setdefault(_SETTINGS_VARIABLE, "twitter_project.settings.dev")
 
 
+def _explain_invalid_variable(error: EnvValidationError) -> str:
+    name = str(error).split('"')[1]  # the error has the name only in its text
+    requirements = [
+        _REQUIREMENTS.get(message) or re.sub(r"^Must", "must", message).removesuffix(".")
+        for message in error.error_messages
+    ]
+    return f"{variable_sources.describe(name)} {' and '.join(requirements)}"
+
+
 def _exit_on_server_error(error: Exception) -> None:
-    text = f"a server does not answer: {one_line(error)}" if is_outage(error) else one_line(error)
+    text = one_line(error)
+    if is_outage(error):
+        text = f"a server does not answer: {text}{variable_sources.format_cause(error)}"
     if not apps.ready:
         sys.exit(text)
-    from upkeep.unmigrated import UNMIGRATED_MESSAGE, is_unmigrated  # needs the settings
+    from upkeep import lost_data  # these modules need the settings
+    from upkeep.unmigrated import UNMIGRATED_MESSAGE, is_unmigrated
 
     if is_unmigrated():
+        if lost_data.is_lost():
+            sys.exit(lost_data.format_refusal())
         sys.exit(UNMIGRATED_MESSAGE)
     if isinstance(error, DatabaseError) and not is_outage(error):
         raise error

@@ -13,6 +13,9 @@ from django.core.exceptions import ImproperlyConfigured
 from dotenv.parser import parse_stream
 
 from twitter_project import folders
+from upkeep import variable_sources
+from upkeep.container_advice import advise_on_owner
+from upkeep.program import IS_COMPOSE, PROGRAM
 
 SETTINGS_VARIABLE = "DJANGO_SETTINGS_MODULE"
 _NEEDS_NO_QUOTES = re.compile(r"[\w@%+=:,./-]*", re.ASCII)
@@ -54,8 +57,10 @@ def load(*, may_be_missing: bool = False) -> None:
         return
     # Malformed lines are skipped under systemd, which has already set the variables and may accept
     # a syntax that this parser does not.
-    for name, value in read(file, skip_malformed=SETTINGS_VARIABLE in os.environ).items():
+    variables = read(file, skip_malformed=SETTINGS_VARIABLE in os.environ)
+    for name, value in variables.items():
         os.environ.setdefault(name, value)
+    variable_sources.record(file, variables)
     _loaded_file = file
 
 
@@ -73,7 +78,8 @@ def read(file: Path, *, skip_malformed: bool = False) -> dict[str, str]:
             text = line.original.string  # begins with the blank lines before it
             number = line.original.line + text[: -len(text.lstrip())].count("\n")
             raise ImproperlyConfigured(
-                f"{file}: line {number} must have the form NAME=value or NAME='value'"
+                f"{variable_sources.format_host_path(file)}: "
+                f"line {number} must have the form NAME=value or NAME='value'"
             )
     return {line.key: line.value for line in lines if line.key and line.value is not None}
 
@@ -96,10 +102,14 @@ def _quote(name: str, value: str) -> str:
 
 
 def _explain_unreadable(file: Path, error: OSError | UnicodeError) -> ImproperlyConfigured:
+    name = variable_sources.format_host_path(file)
     if isinstance(error, UnicodeError):
-        return ImproperlyConfigured(f"{file}: is not in UTF-8; save it in that encoding")
+        return ImproperlyConfigured(f"{name}: is not in UTF-8; save it in that encoding")
     if isinstance(error, PermissionError):
+        remedy = "run this command as the site's user, who must own that file"
+        return ImproperlyConfigured(f"can't read {name}: {advise_on_owner(file, otherwise=remedy)}")
+    if IS_COMPOSE and isinstance(error, FileNotFoundError):
         return ImproperlyConfigured(
-            f"can't read {file}: run this command as the site's user, who must own that file"
+            f"there is no {name}: run `{PROGRAM} init --compose`, or restore a backup"
         )
     return ImproperlyConfigured(f"ENV_FILE: can't read {file} ({error.strerror})")

@@ -7,6 +7,8 @@ from pathlib import Path
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management.base import CommandError
 
+from upkeep.program import IS_COMPOSE
+
 BASE_DIR = Path(__file__).resolve().parent.parent
 # In an installed copy, an upgrade replaces BASE_DIR, so nothing may be stored there.
 IS_CHECKOUT = (BASE_DIR / "manage.py").exists()
@@ -34,9 +36,9 @@ def refuse_root(path: Path) -> None:
     existing_path = nearest_existing_path(path.resolve())
     if os.geteuid() == 0 and (owner := existing_path.stat().st_uid) != 0:
         name = find_username(owner)
+        means = "without `--user`" if IS_COMPOSE else f"with `sudo -u {name}`"
         raise CommandError(
-            f"{existing_path} belongs to {name}: "
-            f"run this command as the site's user, with `sudo -u {name}`"
+            f"{existing_path} belongs to {name}: run this command as the site's user, {means}"
         )
 
 

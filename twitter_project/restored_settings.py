@@ -11,7 +11,10 @@ from django.apps import apps
 from django.core.management.base import CommandError
 
 from twitter_project import command_line, env_file, folders
+from twitter_project.installing.variables import DEFAULT_URLS
+from upkeep import variable_sources
 from upkeep.backups.manifest import ENV, Manifest
+from upkeep.program import COMPOSE_VARIABLES, IS_COMPOSE
 
 _PRODUCTION_SETTINGS = "twitter_project.settings.prod"
 _ALL_SERVICES = "accounts,tweets,feed,search,notifications,media,live,web"
@@ -27,6 +30,14 @@ _LOCATION_VARIABLES = re.compile(
     r"(\w+_)?DATABASE_URL|(REDIS|RABBITMQ|ELASTICSEARCH)_URL|ELASTICSEARCH_INDEX|S3_\w+"
     r"|DATA_DIR|MEDIA_DIR"
 )
+# Up to version 0.6, `init --compose` copied these values of its container into `.env`.
+_CONTAINER_VALUES = {
+    "DATA_DIR": "/data/site",
+    "MEDIA_DIR": "/data/site/media",
+    "BACKUP_DIR": "/var/backups/microblog",
+    "DATABASE_URL": "postgres://microblog@/microblog?host=/var/run/postgresql",
+    "REDIS_URL": "redis://redis:6379/0",
+}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -38,7 +49,7 @@ class EnvChoice:
 
 def set_up(backup: Path, manifest: Manifest) -> EnvChoice:
     """Loads the settings. It does not write `.env` yet, as the restore may still be refused."""
-    if file := env_file.loaded():
+    if (file := env_file.loaded()) and not IS_COMPOSE:  # there, DATA_DIR is always overridden
         _refuse_mixed_sites(env_file.read(file))
     choice = _choose(backup / ENV, manifest)
     folders.refuse_root(folders.find_data_folder())
@@ -55,7 +66,8 @@ def _choose(backup_file: Path, manifest: Manifest) -> EnvChoice:
     file = env_file.path()
     if not backup_file.exists() or os.environ.get("ENV_FILE") == "":
         return EnvChoice(file=file, new_text=None, differences=[])
-    backup_variables = env_file.read(backup_file)
+    stored_variables = env_file.read(backup_file)
+    backup_variables = _drop_container_values(stored_variables)
     if os.path.lexists(file):
         site_variables = env_file.read(file) if env_file.loaded() else os.environ
         differences = sorted(
@@ -72,13 +84,31 @@ def _choose(backup_file: Path, manifest: Manifest) -> EnvChoice:
         for name, value in os.environ.items()
         if name in variables or _LOCATION_VARIABLES.fullmatch(name)
     }
+    if IS_COMPOSE:
+        variables = _drop_container_values(variables)
+    elif "SINGLE_PROCESS" in backup_variables and manifest.is_production:
+        # The file of a site in Compose names no servers.
+        variables |= {name: url for name, url in DEFAULT_URLS.items() if name not in variables}
     os.environ |= variables
+    variable_sources.record(backup_file, backup_variables)
     text = (
         backup_file.read_text("utf-8-sig")
-        if variables == backup_variables
+        if variables == stored_variables
         else env_file.render(variables)
     )
     return EnvChoice(file=file, new_text=text, differences=[])
+
+
+def _drop_container_values(variables: Mapping[str, str]) -> dict[str, str]:
+    """Leaves out what the Compose file sets, if this site or the backup's site runs in Compose."""
+    if IS_COMPOSE:
+        return {name: value for name, value in variables.items() if name not in COMPOSE_VARIABLES}
+    names = {name for name, value in _CONTAINER_VALUES.items() if variables.get(name) == value}
+    # A site without Docker may have one of the values by chance.
+    is_from_compose = "DATA_DIR" in names and not names.isdisjoint(DEFAULT_URLS)
+    return {
+        name: value for name, value in variables.items() if not (is_from_compose and name in names)
+    }
 
 
 def _refuse_mixed_sites(site_variables: Mapping[str, str]) -> None:

@@ -12,7 +12,7 @@ from pathlib import Path
 from django.conf import settings
 from django.core.management.base import CommandError
 
-from upkeep.program import PROGRAM
+from upkeep.program import COMMANDS, PROGRAM
 
 
 def find_marker() -> Path:
@@ -39,7 +39,8 @@ def lock_exclusive() -> Iterator[None]:
     settings.DATA_DIR.mkdir(mode=0o700, parents=True, exist_ok=True)
     descriptor = _lock(
         fcntl.LOCK_EX,
-        f"the site, a backup or another restore is running in {settings.DATA_DIR}: stop it first",
+        f"the site, a backup or another restore is running in {settings.DATA_DIR}: stop it first"
+        + (f"; `{COMMANDS.stop}` stops the site" if COMMANDS.stop else ""),
     )
     try:
         yield

@@ -211,6 +211,7 @@ def test_the_demo_moves_to_production_without_its_log_ins_and_with_statistics(
         REDIS_URL=settings.REDIS_URL,
         SINGLE_PROCESS="on",
         ALLOWED_HOSTS="club.example",
+        SITE_URL="https://127.0.0.1:1",  # `doctor` requests it
         SECRET_KEY=secrets["secret_key"],
         JWT_SIGNING_KEY=secrets["signing_key"],
         JWT_VERIFYING_KEY=secrets["verifying_key"],

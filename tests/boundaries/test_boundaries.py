@@ -34,6 +34,7 @@ PRODUCTION = {
     "JWT_SIGNING_KEY": "not a key",
     "JWT_VERIFYING_KEY": "not a key",
     "ALLOWED_HOSTS": "example.com",
+    "SITE_URL": "https://127.0.0.1:1",  # `doctor` requests it
 }
 # Nothing listens on port 1.
 ALL_DOWN = {

@@ -2,6 +2,7 @@
 
 import os
 import re
+import shlex
 import sqlite3
 from collections.abc import Mapping
 from contextlib import closing
@@ -20,6 +21,9 @@ from twitter_project.installing.variables import (
     find_members_only,
     is_on,
 )
+from upkeep.container_advice import advise_on_owner
+from upkeep.program import COMPOSE_VARIABLES, IS_COMPOSE
+from upkeep.variable_sources import format_host_path
 
 _MULTI_PROCESS_VARIABLES = re.compile(r"RABBITMQ_URL|SERVICES|[A-Z]+_GRPC")
 # If these are set only in the shell, the systemd service does not get them, and looks for its data
@@ -33,11 +37,15 @@ def check_owner(folder: Path) -> None:
     owner = existing_path.stat().st_uid
     if owner == os.geteuid():
         return
+    name = find_username(owner)
+    remedy = f"run init with `sudo -u {name}`"
     if owner == 0:  # for example after a command that root ran
         user = find_username(os.geteuid())
-        raise CommandError(f"{existing_path} belongs to root; give it to {user} with `chown -R`")
-    name = find_username(owner)
-    raise CommandError(f"{existing_path} belongs to {name}; run init with `sudo -u {name}`")
+        path = shlex.quote(str(folder))  # not its existing parent, which others may use
+        create = "" if folder == existing_path else f"mkdir -p {path} && "
+        remedy = f"give the folder to {user} with `{create}chown -R {user}: {path}`"
+    remedy = advise_on_owner(existing_path, otherwise=remedy)
+    raise CommandError(f"{format_host_path(existing_path)} belongs to {name}; {remedy}")
 
 
 def check_shell(environment: Mapping[str, str], file_variables: Mapping[str, str]) -> None:
@@ -45,7 +53,8 @@ def check_shell(environment: Mapping[str, str], file_variables: Mapping[str, str
     for name, value in environment.items():
         if value and _MULTI_PROCESS_VARIABLES.fullmatch(name):
             raise CommandError(f"{name}: init installs a site of one process; unset the variable")
-        if file_variables.get(name, value) != value:
+        is_from_compose = IS_COMPOSE and name in COMPOSE_VARIABLES
+        if file_variables.get(name, value) != value and not is_from_compose:
             raise CommandError(f"{name}: differs between your shell and .env; unset it")
         if value and name not in file_variables and _OTHER_SERVER_VARIABLES.fullmatch(name):
             raise CommandError(f"{name}: is set in your shell, but not for the site; unset it")

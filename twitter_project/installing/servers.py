@@ -7,6 +7,8 @@ from django.core.management.base import CommandError
 from django.db import DatabaseError, connection
 
 from common.errors import one_line
+from upkeep.container_advice import advise_on_mail_host
+from upkeep.variable_sources import describe
 
 _TIMEOUT_SECONDS = 5
 
@@ -22,7 +24,7 @@ def check_database(*, must_be_empty: bool) -> None:
         tables = connection.introspection.table_names()
     except DatabaseError as error:
         raise CommandError(
-            f"DATABASE_URL: can't connect ({one_line(error)}); "
+            f"{describe('DATABASE_URL')}: can't connect ({one_line(error)}); "
             "start PostgreSQL, create the user and the database, or correct the URL"
         ) from None
     if must_be_empty and tables:
@@ -44,7 +46,8 @@ def check_redis(*, must_be_empty: bool) -> None:
             keys = client.dbsize()
     except redis.RedisError as error:
         raise CommandError(
-            f"REDIS_URL: can't connect ({one_line(error)}); start Redis, or correct the URL"
+            f"{describe('REDIS_URL')}: can't connect ({one_line(error)}); "
+            "start Redis, or correct the URL"
         ) from None
     if must_be_empty and keys:
         raise CommandError(
@@ -59,9 +62,12 @@ def check_mail_server() -> None:
         with mail.get_connection():
             pass
     except OSError as error:
+        remedy = advise_on_mail_host(
+            str(settings.EMAIL_HOST), error, otherwise="correct the URL or the password"
+        )
         raise CommandError(
             f"EMAIL_URL: can't log in to the mail server ({one_line(error)}); "
-            "correct the URL or the password, or pass --email-url none to set up mail later"
+            f"{remedy}, or pass --email-url none to set up mail later"
         ) from None
 
 
@@ -84,6 +90,15 @@ def turn_off_snapshots() -> str | None:
     except redis.ResponseError:  # CONFIG is forbidden, or the configuration is not writable
         return warning
     return "Turned off snapshots in Redis's configuration."
+
+
+def drop_lost_sites_keys() -> None:
+    """Keeps a site that begins again from serving the cached tweets and users of its lost data."""
+    from upkeep import lost_data  # these modules need the settings
+    from upkeep.backups import emptying
+
+    if lost_data.is_lost():
+        emptying.empty_redis()
 
 
 def _connect() -> redis.Redis:

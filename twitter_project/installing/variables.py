@@ -13,6 +13,7 @@ from twitter_project import env_file, folders
 from twitter_project.installing.questions import Questions
 from twitter_project.settings import local_keys
 from twitter_project.settings.addresses import SMTP_PORTS, check_url
+from upkeep.program import COMPOSE_VARIABLES
 
 PRODUCTION_SETTINGS = "twitter_project.settings.prod"
 NO_MAIL = "none"
@@ -58,7 +59,10 @@ def ask(questions: Questions) -> dict[str, str]:
     }
     port = questions.find_flag("--port")
     own_port = {"PORT": str(port)} if port else {}
-    return site | servers | _inherit(questions.environment) | own_port | _generate_secrets()
+    variables = site | servers | _inherit(questions.environment) | own_port | _generate_secrets()
+    # The container's folders and servers would be wrong wherever else a backup is restored.
+    left_out = COMPOSE_VARIABLES if questions.options.get("compose") else ()
+    return {name: value for name, value in variables.items() if name not in left_out}
 
 
 def check_domain(name: str, value: str) -> str:

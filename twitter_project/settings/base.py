@@ -22,6 +22,7 @@ from .storage import *
 
 DEBUG = False
 IS_PRODUCTION = False
+IS_SET_UP_BY_INIT = False
 USE_TZ = True
 TIME_ZONE = "UTC"
 USE_I18N = False

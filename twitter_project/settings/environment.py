@@ -6,6 +6,7 @@ from django.core.exceptions import ImproperlyConfigured
 from environs import Env
 
 from twitter_project import folders
+from upkeep import program
 
 from . import tls
 
@@ -13,6 +14,7 @@ env = Env()
 
 BASE_DIR = folders.BASE_DIR
 DATA_DIR = folders.find_data_folder(env.str("DATA_DIR", ""))
+PROGRAM = program.PROGRAM  # for the messages of services, which may not import `upkeep`
 
 # Maps each service without processes of its own to the service that hosts it. A hosted service runs
 # in its host's web processes, gRPC servers and workers, and by default in its host's database.

@@ -5,7 +5,8 @@ from environs import validate
 
 from common.addresses import is_loopback
 from twitter_project import env_file
-from twitter_project.installing import system_files
+from twitter_project.installing import system_files, traces
+from upkeep.variable_sources import format_host_path
 
 from .base import *
 
@@ -15,7 +16,9 @@ IS_PRODUCTION = True
 def _require(name: str) -> str:
     value: str = env.str(name, "")
     if not value:
-        raise ImproperlyConfigured(f"{name}: is required in production; set it in the environment")
+        file = env_file.loaded()
+        place = format_host_path(file) if file else "the environment"
+        raise ImproperlyConfigured(f"{name}: is required in production; set it in {place}")
     return value
 
 
@@ -62,6 +65,8 @@ ACCESS_LOG = env.bool("ACCESS_LOG", True)
 if not env.str("LOG_FORMAT", ""):
     LOGGING["handlers"]["console"]["formatter"] = "json"
 
+if _file := env_file.loaded():
+    IS_SET_UP_BY_INIT = traces.is_set_up_by_init(_file, env_file.read(_file, skip_malformed=True))
 BACKUP_DIR = BACKUP_DIR or system_files.find_default_backups(env_file.path())
 
 STATIC_ROOT = DATA_DIR / "static"  # filled by `manage.py collectstatic`

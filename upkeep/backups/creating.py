@@ -2,6 +2,7 @@
 
 import json
 import os
+import shlex
 from collections.abc import Iterator, Mapping
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
@@ -16,6 +17,7 @@ from django.utils import timezone
 from common.database.newer_databases import BREAKING_MARKER
 from messaging.pairing import storage
 from messaging.pairing.rules import Mismatch
+from upkeep import lost_data
 from upkeep.backups import folder as folders
 from upkeep.backups import manifest as manifests
 from upkeep.backups import replaced_sites
@@ -54,15 +56,14 @@ class History:
 
 
 class ForeignFolder(CommandError):
-    def __init__(self, problem: str) -> None:
-        super().__init__(
-            f"{problem}: {_WRONG_SETTINGS_REMEDY}, or move those backups to another folder"
-        )
-        self.problem = problem
+    def __init__(self, problem: str, remedy: str) -> None:
+        super().__init__(f"{problem}: {remedy}")
+        self.problem, self.remedy = problem, remedy
 
 
 def check_site(folder: Path, *, allow_proxy: bool) -> None:
     """Raises `CommandError` if the settings look wrong."""
+    lost_data.refuse_if_lost()
     databases = list_databases()
     for database in databases.values():
         database.check_backup(allow_proxy=allow_proxy)
@@ -137,11 +138,15 @@ def read_history(folder: Path) -> History:
     # A move to PostgreSQL may leave a copy of the SQLite database, which has the same id.
     is_left_over = accounts.vendor not in newest_manifest.vendors and accounts.vendor == "sqlite"
     if not site_backups or is_left_over or (newest_manifest.accounts and not count):
+        restore = f"`{PROGRAM} restore {shlex.quote(str(folder))} --replace`"
+        remedy = f"if this site has lost its data, stop it and run {restore}; otherwise "
+        remedy += "move those backups to another folder, or " if count else ""
         raise ForeignFolder(
             f"{folder} holds backups of another site ({newest_manifest.site_name}, "
             f"{describe_count(newest_manifest.accounts, 'account')}) "
             f"than that in {accounts.display_name} "
-            f"({describe_count(count, 'account')})"
+            f"({describe_count(count, 'account')})",
+            remedy + _WRONG_SETTINGS_REMEDY,
         )
     return History(newest=previous_backup, replaced_site_backups=replaced_backups)
 

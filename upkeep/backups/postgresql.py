@@ -16,6 +16,7 @@ from upkeep.backups.copying import BLOCK_BYTES
 from upkeep.backups.databases import FEDERATION_TABLE, PAUSE_SQL, Commit, Row
 from upkeep.backups.reporting import ProgressCallback
 from upkeep.backups.writing import Writer
+from upkeep.program import COMMANDS, mention
 
 # Holds the tables of an SQLite backup until they are complete.
 STAGING_SCHEMA = "microblog_restoring"
@@ -143,7 +144,8 @@ class Postgresql:
                 if time.monotonic() > deadline:
                     raise CommandError(
                         f"other connections ({count}) use {self.display_name}: "
-                        "stop all processes of the site first, and PgBouncer if it has one"
+                        f"stop all processes of the site first{mention(COMMANDS.stop)}, "
+                        "and PgBouncer if it has one"
                     )
                 time.sleep(0.1)
                 snapshot.query("SELECT pg_stat_clear_snapshot()")

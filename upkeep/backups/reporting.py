@@ -7,11 +7,14 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
+from pathlib import Path
 
 from django.core.management.base import CommandError, OutputWrapper
 from django.db import Error as DatabaseError
 
 from common.errors import OUTAGES, Unavailable, one_line
+from upkeep.container_advice import advise_on_owner
+from upkeep.variable_sources import format_cause
 
 ProgressCallback = Callable[[int], object]
 
@@ -61,19 +64,24 @@ def explain_errors(consequence: str) -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        prefix = f"{error.filename}: " if error.filename else ""
+        prefix = f"{error.filename}{format_cause(error)}: " if error.filename else ""
         remedy = ""
         if error.errno in (errno.ENOSPC, errno.EDQUOT):
             remedy = "; free some space or use another disk"
         elif isinstance(error, PermissionError):
-            remedy = "; run this command as the site's user, and give that user access"
+            advice = "run this command as the site's user, and give that user access"
+            remedy = f"; {advise_on_owner(Path(str(error.filename)), otherwise=advice)}"
         raise CommandError(f"{prefix}{error.strerror or error}{remedy}; {consequence}") from None
     except sqlite3.Error as error:
         raise CommandError(f"SQLite: {error}; {consequence}") from None
     except (DatabaseError, Unavailable, *OUTAGES) as error:
-        raise CommandError(f"a server failed ({one_line(error)}); {consequence}") from None
+        raise CommandError(
+            f"a server failed: {one_line(error)}{format_cause(error)}; {consequence}"
+        ) from None
     except Exception as error:
         driver = sys.modules.get("psycopg2")  # not imported on SQLite
         if driver and isinstance(error, driver.Error):
-            raise CommandError(f"PostgreSQL: {one_line(error)}; {consequence}") from None
+            raise CommandError(
+                f"PostgreSQL: {one_line(error)}{format_cause(error)}; {consequence}"
+            ) from None
         raise

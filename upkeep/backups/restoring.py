@@ -29,7 +29,7 @@ from upkeep.backups.databases import Commit, Database, Unreadable, list_database
 from upkeep.backups.manifest import KEYS, Manifest, database_file_name
 from upkeep.backups.reporting import ProgressCallback, Report, describe_count, explain_errors
 from upkeep.backups.sqlite import Sqlite
-from upkeep.program import PROGRAM
+from upkeep.program import IS_COMPOSE, PROGRAM, mention
 
 _UNFINISHED_MESSAGE = "the restore is unfinished: remove the cause, and run it again"
 
@@ -236,9 +236,11 @@ def _finish(request: Request, marker: _Marker, report: Report, *, has_keys: bool
     data_lock.find_marker().unlink()
     if marker.saved:
         flag = " --allow-missing-files" if _lacks_files(Path(marker.saved)) else ""
+        # The folder is in a volume, which has no path on the host.
+        deletion = f"docker compose exec site rm -r {marker.saved}" if IS_COMPOSE else ""
         report.info(
             f"To undo this restore, run: {PROGRAM} restore {marker.saved} --replace{flag}\n"
-            "Delete that folder when you need it no more."
+            f"Delete that folder{mention(deletion)} when you need it no more."
         )
 
 

@@ -17,6 +17,7 @@ from upkeep.backups.databases import Database, Snapshot, Unreadable, count_accou
 from upkeep.backups.manifest import Identity, Manifest
 from upkeep.backups.reporting import describe_count
 from upkeep.backups.sqlite import Sqlite
+from upkeep.variable_sources import format_cause
 
 # Each of our databases has one of these tables, unless it has only the tables that Django creates
 # first.
@@ -167,6 +168,6 @@ def _examine_paired(manifest: Manifest, existing: ExistingData) -> None:
 
 def _outage_error(error: Exception) -> CommandError:
     return CommandError(
-        f"a server of the site does not answer ({one_line(error)}): start it, or correct its URL; "
-        "nothing was changed"
+        f"a server of the site does not answer ({one_line(error)}): start it, or correct its URL"
+        f"{format_cause(error)}; nothing was changed"
     )

@@ -29,6 +29,7 @@ from upkeep.doctor.redis import check_redis
 from upkeep.doctor.search_index import check_search_index
 from upkeep.doctor.servers import check_elasticsearch, check_grpc, check_server
 from upkeep.doctor.single_sign_on import check_single_sign_on
+from upkeep.doctor.site_url import check_site_url
 from upkeep.doctor.storage import check_storage
 from upkeep.version import describe_version
 
@@ -51,6 +52,7 @@ def run_checks() -> Iterator[Finding]:
         "grpc": check_grpc,
         "hosts": check_processes,
         "server": check_server,
+        "site url": check_site_url,
         "clock": check_future_posts,
         "members only": check_members_only,
         "administrator": check_administrators,

@@ -15,5 +15,8 @@ def check_administrators() -> Iterator[Finding]:
     with suppress(Error):  # the check of the database reports it
         if not select_administrators().exists() and User.objects.members().exists():
             text = "the site has members, but no administrator who can open the admin"
-            remedy = f"run {PROGRAM} enrol_staff USERNAME, after createsuperuser if there is none"
+            remedy = (
+                f"run {PROGRAM} enrol_staff USERNAME, "
+                f"after {PROGRAM} createsuperuser if there is none"
+            )
             yield Finding("administrator", text, remedy, is_warning=True)

@@ -6,6 +6,7 @@ from django.core.management.base import CommandError
 from django.db import connections
 from django.db.utils import NotSupportedError
 
+from upkeep import lost_data
 from upkeep.doctor.findings import Finding, compare_clock
 from upkeep.doctor.hosts import check_postgresql
 from upkeep.doctor.waiting_work import check_waiting_work
@@ -34,6 +35,9 @@ def check_database(using: str) -> Iterator[Finding]:
         if mode in UNVERIFIED_SSL_MODES:
             text = f"sslmode={mode} does not verify the server's host name"
             yield Finding(component, text, "set sslmode=verify-full in its URL")
+        if using == "default" and lost_data.is_lost():
+            yield Finding(component, lost_data.PROBLEM, lost_data.format_remedy())
+            return
         if plan := find_unapplied_migrations(using):
             names = ", ".join(plan[:3])
             text = f"{len(plan)} unapplied migrations: {names}" + (" …" if len(plan) > 3 else "")

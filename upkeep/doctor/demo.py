@@ -24,5 +24,8 @@ def check_demo_accounts() -> Iterator[Finding]:
         if len(users) > _MAX_NAMES:
             names += f", and {len(users) - _MAX_NAMES:,} more"
         text = f"these accounts cannot log in, because they have the demo's password: {names}"
-        remedy = f"run {PROGRAM} changepassword USERNAME, or suspend it and run delete_account"
+        remedy = (
+            f"run {PROGRAM} changepassword USERNAME, "
+            f"or suspend it and run {PROGRAM} delete_account USERNAME --yes"
+        )
         yield Finding("demo", text, remedy, is_warning=True)

@@ -14,6 +14,8 @@ from redis.exceptions import RedisClusterException
 from common.errors import OUTAGES, Unavailable, one_line
 from upkeep.disks import FULL_ERRORS, find_write_error
 from upkeep.doctor.findings import Finding
+from upkeep.program import COMMANDS, mention
+from upkeep.variable_sources import format_cause
 
 _MAX_TEXT_LENGTH = 200
 _OUTAGES = (
@@ -49,7 +51,9 @@ def describe_failure(component: str, error: Exception) -> Finding:
         remedy = "correct what the error names, or report this line as a bug"
         return Finding(component, f"the check failed with {type(error).__name__}: {text}", remedy)
 
-    remedy = "start it, or correct its URL"
+    is_installed_server = component in ("default database", "redis")
+    start = mention(COMMANDS.start_servers) if is_installed_server else ""
+    remedy = f"start it{start}, or correct its URL{format_cause(error)}"
     if "certificate" in lower_text:
         remedy = "set TLS_CA_FILE to its certificate's authority, or correct its URL's host"
     elif find_write_error(settings.DATA_DIR) in FULL_ERRORS:  # a full disk stops a local server

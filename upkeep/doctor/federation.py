@@ -11,6 +11,7 @@ from federation.services import site
 from media.services import evicting
 from upkeep.backups.reporting import describe_count
 from upkeep.doctor.findings import Finding
+from upkeep.doctor.remedies import fit_to_processes
 from upkeep.program import PROGRAM
 
 _COMPONENT = "federation"
@@ -54,9 +55,9 @@ def _check_backlogs() -> Iterator[Finding]:
     yield Finding(_COMPONENT, f"activities: {_format_counts(counts)}", remedy, is_warning=is_long)
     for job, seconds in health.measure_waits().items():
         if seconds > _MAX_WAIT_SECONDS:
-            process = "run_notifications_worker" if settings.RABBITMQ_URL else "the site"
+            remedy = fit_to_processes("start run_notifications_worker, or read its log")
             text = f"the job {job} has waited {seconds / 60:.0f} minutes for a worker"
-            yield Finding(_COMPONENT, text, f"start {process}, or read its log")
+            yield Finding(_COMPONENT, text, remedy)
 
 
 def _check_hosts() -> Iterator[Finding]:

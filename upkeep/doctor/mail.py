@@ -1,7 +1,7 @@
 """Checks that e-mail can be sent.
 
-Often only the relay's process has EMAIL_URL. In other processes, the age of the queued mails shows
-whether sending works.
+On a site of several processes, often only the relay has EMAIL_URL. In the other processes, the age
+of the queued mails shows whether sending works.
 """
 
 import smtplib
@@ -20,7 +20,10 @@ from common.addresses import is_loopback
 from common.errors import one_line
 from common.mail_checks import check_login, check_sender
 from common.smtp import EmailBackend
+from upkeep import variable_sources
+from upkeep.container_advice import advise_on_mail_host
 from upkeep.doctor.findings import Finding
+from upkeep.program import COMMANDS, mention
 from upkeep.symptoms import Symptom
 
 _LATE_MINUTES = 15
@@ -47,7 +50,8 @@ def check_mail() -> Iterator[Finding]:
         sender = check_sender("EMAIL_FROM", settings.DEFAULT_FROM_EMAIL)
         check_login("EMAIL_URL", settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD)
     except ImproperlyConfigured as error:
-        yield Finding("mail", str(error), "correct the variable, and restart the site")
+        remedy = f"correct the variable, and restart the site{mention(COMMANDS.restart)}"
+        yield Finding("mail", variable_sources.add_to_message(str(error)), remedy)
         return
     if settings.EMAIL_URL:
         yield from _check_server(sender)
@@ -72,6 +76,7 @@ def _check_server(sender: str) -> Iterator[Finding]:
         remedy = "correct EMAIL_URL; port 465 needs smtps://, and port 587 smtp+tls://"
         if "certificate" in str(error).lower():
             remedy = "set TLS_CA_FILE to its certificate's authority, or correct EMAIL_URL's host"
+        remedy = advise_on_mail_host(host, error, otherwise=remedy)
         yield Finding("mail", f"{server} can't be used: {one_line(error)[:200]}", remedy)
         return
     finally:

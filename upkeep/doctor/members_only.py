@@ -2,18 +2,16 @@
 
 from collections.abc import Iterator
 from contextlib import suppress
-from urllib.error import HTTPError
 from urllib.parse import urlsplit
-from urllib.request import urlopen
 
 from django.conf import settings
 from django.db import Error
 
 from accounts import members_only_mark
-from common.errors import one_line
 from upkeep import embedded_database
-from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding
-from upkeep.program import PROGRAM
+from upkeep.doctor.findings import Finding
+from upkeep.doctor.site_url import Unreachable, explain_response, request
+from upkeep.program import COMMANDS, PROGRAM, mention
 
 _COMPONENT = "members only"
 # Different processes may serve these paths. The user need not exist: a public site says 404 then.
@@ -45,22 +43,23 @@ def _check_refusals() -> Finding:
         return Finding(_COMPONENT, "is on, but was not tested", "set SITE_URL", is_warning=True)
     try:
         open_paths = [path for path in _PATHS if not _is_refused(f"{site_url}{path}")]
-    except OSError as error:
-        text = f"is on, but {site_url} could not be tested: {one_line(error)}"
-        return Finding(_COMPONENT, text, "run doctor again while the site runs", is_warning=True)
+    except Unreachable as error:
+        text = f"is on, but {site_url} could not be tested: {error}"
+        return Finding(
+            _COMPONENT, text, f"run {PROGRAM} doctor again while the site runs", is_warning=True
+        )
     if open_paths:
         text = f"{site_url} does not refuse strangers at {', '.join(open_paths)}"
-        return Finding(_COMPONENT, text, "set MEMBERS_ONLY=on for every process, and restart them")
+        remedy = (
+            f"set MEMBERS_ONLY=on for every process, and restart them{mention(COMMANDS.restart)}"
+        )
+        return Finding(_COMPONENT, text, remedy)
     return Finding(_COMPONENT, f"{site_url} refuses strangers")
 
 
 def _is_refused(url: str) -> bool:
-    """Returns whether the URL asks for a log-in. Raises `OSError` if the response does not tell."""
-    try:
-        with urlopen(url, timeout=TIMEOUT_SECONDS) as response:  # noqa: S310 the operator's URL
-            return bool(urlsplit(response.url).path == "/login")
-    except HTTPError as error:
-        with error:
-            if error.code not in (401, 404):
-                raise
-            return error.code == 401
+    """Returns whether the URL asks for a log-in. Raises `Unreachable` if nothing tells."""
+    response = request(url)
+    if response.status not in (200, 401, 404):
+        raise explain_response(response)
+    return response.status == 401 or urlsplit(response.url).path == "/login"

@@ -5,7 +5,14 @@ from pathlib import Path
 
 from django.conf import settings
 
+from upkeep.container_advice import advise_on_owner
 from upkeep.disks import FULL_ERRORS
+from upkeep.program import COMMANDS, mention
+
+RESTART_REMEDY = (
+    f"read the site's log{mention(COMMANDS.site_log)}, "
+    f"and start or restart the site{mention(COMMANDS.restart)}"
+)
 
 
 def fit_to_processes(remedy: str) -> str:
@@ -13,7 +20,7 @@ def fit_to_processes(remedy: str) -> str:
 
     Without RabbitMQ, one process runs the relay, the workers and the live updates.
     """
-    return remedy if settings.RABBITMQ_URL else "read the site's log, and start or restart the site"
+    return remedy if settings.RABBITMQ_URL else RESTART_REMEDY
 
 
 def advise_on_disk(code: int | None, folder: Path, *, otherwise: str) -> str:
@@ -22,4 +29,6 @@ def advise_on_disk(code: int | None, folder: Path, *, otherwise: str) -> str:
         return f"free space on the disk of {folder}"
     if code == errno.EROFS:
         return f"mount the disk of {folder} so that the site can write to it"
+    if code in (errno.EACCES, errno.EPERM):
+        return advise_on_owner(folder, otherwise=otherwise)
     return otherwise

@@ -10,6 +10,7 @@ from common.errors import Unavailable, one_line
 from common.limits.media import MEGABYTE
 from search.backends.sqlite import Damaged, SqliteIndex
 from search.index import index
+from upkeep.container_advice import advise_on_owner
 from upkeep.disks import find_write_error
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.remedies import advise_on_disk
@@ -24,7 +25,8 @@ def check_search_index(max_scan_bytes: int = _MAX_SCAN_BYTES) -> Iterator[Findin
     if "search" not in settings.SERVICES or "path" not in settings.SEARCH_INDEX:
         return
     path = Path(settings.SEARCH_INDEX["path"])
-    owner_remedy = f"check the disk of {path.parent}, and give its files to the site's user"
+    owner_advice = advise_on_owner(path.parent, otherwise="give its files to the site's user")
+    owner_remedy = f"check the disk of {path.parent}, and {owner_advice}"
     if code := find_write_error(path.parent):
         text = f"{path.parent} takes no files: {os.strerror(code)}"
         yield Finding(_COMPONENT, text, advise_on_disk(code, path.parent, otherwise=owner_remedy))

@@ -2,8 +2,6 @@
 
 import json
 from collections.abc import Iterator
-from urllib.error import HTTPError
-from urllib.request import urlopen
 
 from django.conf import settings
 from elasticsearch import Elasticsearch, NotFoundError
@@ -14,6 +12,7 @@ from upkeep import embedded_database, probes
 from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, check_version
 from upkeep.doctor.hosts import check_index
 from upkeep.doctor.remedies import fit_to_processes
+from upkeep.doctor.site_url import Unreachable, request
 from upkeep.program import PROGRAM
 
 ELASTICSEARCH_VERSIONS = ((8, 11), (9, 0))
@@ -87,8 +86,9 @@ def check_server() -> Iterator[Finding]:
     if url is None:
         return
     try:
-        backends = _ask_ready(url)
-    except (OSError, ValueError, KeyError):
+        # A 503 also has the backends' states in its body.
+        backends = json.loads(request(f"{url}/ready").body)["parts"]
+    except (Unreachable, ValueError, KeyError):
         yield Finding("server", f"not running; it last served {url}")
         return
     down_backends = ", ".join(name for name, state in backends.items() if state != "ok")
@@ -96,13 +96,3 @@ def check_server() -> Iterator[Finding]:
     yield Finding(
         "server", text, "solve the problems above, then restart it" if down_backends else ""
     )
-
-
-def _ask_ready(url: str) -> dict[str, str]:
-    try:
-        response = urlopen(f"{url}/ready", timeout=TIMEOUT_SECONDS)  # noqa: S310 always http
-    except HTTPError as error:  # a 503 also has the backends' states in its body
-        response = error
-    with response:
-        backends: dict[str, str] = json.load(response)["parts"]
-    return backends

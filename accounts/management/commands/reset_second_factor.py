@@ -1,6 +1,7 @@
 import argparse
 from typing import Any
 
+from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
 from accounts import selectors, services
@@ -28,4 +29,6 @@ class Command(BaseCommand):
         first_step = "the password" if user.has_usable_password() else "single sign-on"
         self.stdout.write(f"@{user.username} now logs in with {first_step} alone.")
         if selectors.admin_needs_factor(user):
-            self.stdout.write(f"The admin needs a new factor: run enrol_staff {user.username}")
+            self.stdout.write(
+                f"The admin needs a new factor: run {settings.PROGRAM} enrol_staff {user.username}"
+            )

@@ -13,6 +13,8 @@ from contextlib import AbstractContextManager, ExitStack, contextmanager, suppre
 from pathlib import Path
 from typing import NamedTuple
 
+from django.conf import settings
+
 from common.errors import Unavailable
 from search.backends.sqlite.tables import CREATE_SCRATCH_SQL, CURRENT_TABLES, execute, reanalyse
 
@@ -77,7 +79,11 @@ class Database:
             self._disconnect()  # a connection that was opened on a read-only disk stays read-only
             if is_damage(error) and inode == self._find_inode():
                 self.mark_damaged()
-                log.warning("the search index is damaged, so run rebuild_search: %s", error)
+                log.warning(
+                    "the search index is damaged, so run %s rebuild_search: %s",
+                    settings.PROGRAM,
+                    error,
+                )
             else:
                 log.warning("the search index can't be used: %s", error)
             raise Unavailable("the search index can't be used now") from error

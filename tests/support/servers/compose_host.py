@@ -77,6 +77,8 @@ class Project:
             if option == "-e":
                 variables.update([words.pop(0).split("=")])
         service, *arguments = words
+        if "doctor" in arguments:  # it requests the site, and Caddy does not have the port 443
+            variables["SITE_URL"] = f"https://localhost:{self.ports['caddy']}"
         self.up(*SERVICES[service]["depends_on"])
         command = self._translate_command(service, [*SERVICES[service]["entrypoint"], *arguments])
         environment = self._read_environment(service) | variables

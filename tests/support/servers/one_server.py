@@ -98,6 +98,8 @@ class OneServer:
         if command.startswith("make "):
             self._link_virtualenv()
         variables = self.variables if " init" in command else {}
+        if " doctor" in command:  # it requests the site, and Caddy does not have the port 443
+            variables = {"SITE_URL": f"https://localhost:{self.https_port}"}
         environment = self._environment | variables
         return run_at_terminal(shlex.split(command), self.home, environment, self.inputs, status)
 

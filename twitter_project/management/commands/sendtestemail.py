@@ -6,6 +6,7 @@ from django.core.management.commands import sendtestemail
 
 from common.errors import one_line
 from common.mail_checks import check_login, check_sender
+from upkeep.container_advice import advise_on_mail_host
 from upkeep.program import PROGRAM
 
 
@@ -18,9 +19,10 @@ class Command(sendtestemail.Command):
         try:
             super().handle(*args, **options)
         except (OSError, ValueError) as error:
-            raise CommandError(
-                f"the mail was not sent: {one_line(error)}; `{PROGRAM} doctor` checks EMAIL_URL"
-            ) from None
+            remedy = advise_on_mail_host(
+                str(settings.EMAIL_HOST), error, otherwise=f"`{PROGRAM} doctor` checks EMAIL_URL"
+            )
+            raise CommandError(f"the mail was not sent: {one_line(error)}; {remedy}") from None
         if ".console." in settings.EMAIL_BACKEND:
             self.stdout.write("The mail was only printed, because EMAIL_URL is not set.")
         elif options["verbosity"]:

@@ -2,6 +2,7 @@ import argparse
 import shlex
 import socket
 import sys
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -17,10 +18,11 @@ from common import command_options as types
 from common import lifecycle
 from common.addresses import is_loopback
 from common.database.newer_databases import check_databases
+from common.errors import OUTAGES
 from common.observability import monitor
 from common.site.members_only import check_mark_at_start
 from twitter_project import optional_imports
-from upkeep import data_lock, embedded_database
+from upkeep import data_lock, embedded_database, lost_data
 from upkeep.program import PROGRAM
 
 
@@ -168,7 +170,11 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> 
         embedded_database.claim(url)
     check_databases()
     if migrate:
+        lost_data.refuse_if_lost()
         call_command("migrate_databases", verbosity=0)
+    else:
+        with suppress(*OUTAGES):  # such a server also starts while its database is down
+            lost_data.refuse_if_lost()
     import_string(settings.FEDERATION_START_CHECK)()
     check_mark_at_start()
     if _should_seed(seed):

@@ -11,8 +11,9 @@ class Command(BaseCommand):
     help = (
         "Prints the version and its data format. "
         "Checks databases, migrations, outbox, clocks, Redis, RabbitMQ and its queues, "
-        "Elasticsearch and its index, gRPC servers, secrets and settings. Prints a line for each "
-        "finding, for a problem with its remedy. Exits with 1 if there is a problem."
+        "Elasticsearch and its index, gRPC servers, secrets and settings. In production, it "
+        "requests SITE_URL. Prints a line for each finding, "
+        "for a problem with its remedy. Exits with 1 if there is a problem."
     )
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:

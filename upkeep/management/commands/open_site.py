@@ -7,6 +7,7 @@ from accounts import members_only_mark
 from accounts.models import User
 from tweets.models import Tweet
 from upkeep.backups.reporting import describe_count
+from upkeep.program import COMMANDS, mention
 
 
 class Command(BaseCommand):
@@ -33,7 +34,8 @@ class Command(BaseCommand):
             raise CommandError("nothing was changed: type `publish`, or add --yes")
         members_only_mark.clear()
         self.stdout.write(
-            "To open the site, remove MEMBERS_ONLY and restart all processes. "
+            "To open the site, remove MEMBERS_ONLY and restart all processes"
+            f"{mention(COMMANDS.restart)}. "
             "Registration is then open too, unless REGISTRATION is set."
         )
 
