@@ -95,6 +95,7 @@ class Command(BaseCommand):
             folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         if note := servers.turn_off_snapshots():
             self.stdout.write(note)
+        servers.drop_lost_sites_keys()
         self.stdout.write("Migrating the database ...")
         call_command("migrate_databases", verbosity=0)
         self.stdout.write("Collecting static files ...")
