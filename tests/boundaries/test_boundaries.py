@@ -33,8 +33,7 @@ PRODUCTION = {
     "SECRET_KEY": "not a secret",
     "JWT_SIGNING_KEY": "not a key",
     "JWT_VERIFYING_KEY": "not a key",
-    "ALLOWED_HOSTS": "example.com",
-    "SITE_URL": "https://127.0.0.1:1",  # `doctor` requests it
+    "ALLOWED_HOSTS": "127.0.0.1:1,example.com",  # `doctor` requests the first
 }
 # Nothing listens on port 1.
 ALL_DOWN = {
