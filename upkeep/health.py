@@ -41,7 +41,7 @@ class _Run(threading.Thread):
 
     def run(self) -> None:
         try:
-            # It is imported late, because `doctor` loads the clients of all servers.
+            # It is imported late, because a process that serves no administrator never needs it.
             from upkeep.doctor.from_site import find_problems
 
             for finding in find_problems():

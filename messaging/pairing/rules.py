@@ -2,13 +2,15 @@
 
 from dataclasses import dataclass
 
+from django.conf import settings
+
 # This many files or documents are looked up in the database. It is far more than the demo has:
 # listings are ordered, so a small sample could consist of demo data alone.
 SAMPLE_SIZE = 20_000
 
 REMEDY_MESSAGE = (
     "check that the site's own variables are set (its .env, DATABASE_URL, {variables}), "
-    "and only if they are right, run the command `adopt {part}`"
+    "and only if they are right, run `{program} adopt {part}`"
 )
 
 
@@ -17,7 +19,9 @@ class Mismatch(Exception):
 
     def __init__(self, problem: str, *, backend: str, variables: str) -> None:
         self.problem, self.backend = problem, backend
-        self.remedy = REMEDY_MESSAGE.format(part=backend, variables=variables)
+        self.remedy = REMEDY_MESSAGE.format(
+            program=settings.PROGRAM, part=backend, variables=variables
+        )
         super().__init__(f"{problem}, so nothing is deleted: {self.remedy}")
 
 

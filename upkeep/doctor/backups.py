@@ -13,6 +13,7 @@ from upkeep.backups import receipt
 from upkeep.backups.creating import ForeignFolder, read_history
 from upkeep.backups.manifest import Manifest
 from upkeep.backups.reporting import describe_count
+from upkeep.container_advice import advise_on_owner
 from upkeep.doctor.findings import Finding
 from upkeep.program import PROGRAM
 from upkeep.symptoms import Symptom
@@ -29,10 +30,11 @@ def check_backups() -> Iterator[Finding]:
         newest = read_history(folder).newest if folder.exists() else None
     except OSError as error:
         text = f"can't read {folder}: {error.strerror}"
-        yield Finding("backup", text, "give the site's user this folder, or correct BACKUP_DIR")
+        remedy = "give the site's user this folder, or correct BACKUP_DIR"
+        yield Finding("backup", text, advise_on_owner(folder, otherwise=remedy))
         return
     except ForeignFolder as error:
-        yield Finding("backup", error.problem, "move them to another folder, or correct BACKUP_DIR")
+        yield Finding("backup", error.problem, error.remedy)
         return
     if newest is None:
         yield _report_missing(f"{folder} has no backup of this site")

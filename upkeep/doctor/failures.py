@@ -7,8 +7,6 @@ from socket import gaierror
 from urllib.error import HTTPError, URLError
 
 from django.conf import settings
-from elasticsearch import TransportError
-from pika.exceptions import AMQPConnectionError
 from redis.exceptions import RedisClusterException
 
 from common.errors import OUTAGES, Unavailable, one_line
@@ -21,16 +19,20 @@ _MAX_TEXT_LENGTH = 200
 _OUTAGES = (
     *OUTAGES,
     Unavailable,
-    AMQPConnectionError,
     ConnectionError,
     HTTPException,
     RedisClusterException,
     TimeoutError,
-    TransportError,
     URLError,
     gaierror,
     ssl.SSLError,
 )
+# A client that was never imported has raised nothing, and importing it would slow the admin down.
+_OUTAGES_OF_CLIENTS = {
+    "botocore.exceptions": ("ConnectionError", "HTTPClientError"),
+    "elasticsearch": ("TransportError",),
+    "pika.exceptions": ("AMQPConnectionError",),
+}
 # PostgreSQL gives no error code while a client connects, so only its text tells the cause.
 _FULL_DISK_PHRASES = ("no space left on device", "disk quota exceeded", "disk is full")
 _CONNECTION_LIMIT_PHRASES = ("too many connections", "too many clients", "connection slots")
@@ -38,7 +40,7 @@ _CONNECTION_LIMIT_PHRASES = ("too many connections", "too many clients", "connec
 
 def describe_failure(component: str, error: Exception) -> Finding:
     # Elasticsearch's client puts the real error in `__cause__`.
-    source = (error.__cause__ or error) if isinstance(error, TransportError) else error
+    source = (error.__cause__ or error) if _is_outage_of("elasticsearch", error) else error
     full_text = one_line(source) or type(error).__name__
     text, lower_text = full_text[:_MAX_TEXT_LENGTH], full_text.lower()
 
@@ -64,7 +66,11 @@ def describe_failure(component: str, error: Exception) -> Finding:
 def _is_outage(error: Exception) -> bool:
     if isinstance(error, HTTPError):
         return error.code >= 500
-    boto = sys.modules.get("botocore.exceptions")  # only installations with S3 import it
-    if boto and isinstance(error, (boto.ConnectionError, boto.HTTPClientError)):
-        return True
-    return isinstance(error, _OUTAGES)
+    return isinstance(error, _OUTAGES) or any(
+        _is_outage_of(client, error) for client in _OUTAGES_OF_CLIENTS
+    )
+
+
+def _is_outage_of(client: str, error: Exception) -> bool:
+    module = sys.modules.get(client)
+    return any(isinstance(error, getattr(module, name, ())) for name in _OUTAGES_OF_CLIENTS[client])

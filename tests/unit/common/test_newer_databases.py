@@ -6,7 +6,7 @@ from django.db import connection
 from django.db.migrations.recorder import MigrationRecorder
 
 from common.database import newer_databases
-from upkeep import doctor
+from upkeep.doctor.databases import check_database
 
 pytestmark = pytest.mark.embedded
 
@@ -45,7 +45,7 @@ def test_a_new_process_refuses_it_unless_newer_processes_may_run_beside_it(
 
 @pytest.mark.parametrize("newer", [BREAKING], indirect=True)
 def test_the_doctor_says_what_to_do(newer: str, new_process: None) -> None:
-    [finding] = doctor.check_database("default")
+    [finding] = check_database("default")
 
     assert finding.text.endswith(newer)
     assert finding.remedy.startswith("upgrade")

@@ -24,7 +24,12 @@ from messaging.broker import Message
 from search.backends.elasticsearch import ElasticsearchIndex
 from tests.support.servers.tls_servers import Servers, serving
 from tests.support.settings import read_settings
-from upkeep import doctor, probes
+from upkeep import probes
+from upkeep.doctor.findings import Finding
+from upkeep.doctor.rabbitmq import check_rabbitmq
+from upkeep.doctor.redis import check_redis
+from upkeep.doctor.runner import run_check
+from upkeep.doctor.servers import check_elasticsearch
 
 pytestmark = pytest.mark.django_db
 
@@ -86,7 +91,7 @@ def probe(name: str) -> Client:
     return lambda _: probes.other_backends()[name]()
 
 
-def examine(check: Callable[[], Iterator[doctor.Finding]]) -> Client:
+def examine(check: Callable[[], Iterator[Finding]]) -> Client:
     return lambda _: list(check())
 
 
@@ -99,9 +104,9 @@ CLIENTS: dict[str, Client] = {
     "ready: redis": probe("redis"),
     "ready: broker": probe("broker"),
     "ready: search": probe("search"),
-    "doctor: redis": examine(doctor.check_redis),
-    "doctor: rabbitmq": examine(doctor.check_rabbitmq),
-    "doctor: elasticsearch": examine(doctor.check_elasticsearch),
+    "doctor: redis": examine(check_redis),
+    "doctor: rabbitmq": examine(check_rabbitmq),
+    "doctor: elasticsearch": examine(check_elasticsearch),
 }
 
 
@@ -134,12 +139,12 @@ def test_it_refuses_a_certificate_of_another_authority(client: Client, servers: 
 @pytest.mark.real
 def test_doctor_names_the_remedy_for_a_certificate(servers: Servers) -> None:
     checks = {
-        "redis": doctor.check_redis,
-        "rabbitmq": doctor.check_rabbitmq,
-        "elasticsearch": doctor.check_elasticsearch,
+        "redis": check_redis,
+        "rabbitmq": check_rabbitmq,
+        "elasticsearch": check_elasticsearch,
     }
     with configured(servers.urls() | {"TLS_CA_FILE": servers.other_authority}):
-        found = [finding for part in checks for finding in doctor.run_check(part, checks[part])]
+        found = [finding for part in checks for finding in run_check(part, checks[part])]
 
     assert [finding.component for finding in found] == list(checks)
     assert all("TLS_CA_FILE" in finding.remedy for finding in found)

@@ -21,7 +21,8 @@ from search.parsing.query import parse
 from tests.support.factories import TweetFactory
 from tests.support.features.search import document
 from tests.support.fixture_types import SignIn
-from upkeep import doctor, probes
+from upkeep import probes
+from upkeep.doctor.search_index import check_search_index
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -90,7 +91,7 @@ def ask_ready() -> tuple[str, str]:
 
 def list_remedies() -> list[str]:
     with ThreadPoolExecutor(1) as command:  # a command has no pages of the file in its cache
-        findings = command.submit(lambda: list(doctor.check_search_index())).result()
+        findings = command.submit(lambda: list(check_search_index())).result()
     return [finding.remedy for finding in findings if finding.is_problem]
 
 

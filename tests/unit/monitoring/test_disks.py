@@ -11,8 +11,11 @@ from django.test import Client
 from pytest_django import Settings
 
 from tests.support.disks import fill_disk, mount_read_only, use_up_inodes
-from upkeep import doctor, probes
+from upkeep import probes
 from upkeep.doctor.findings import Finding
+from upkeep.doctor.runner import run_check
+from upkeep.doctor.search_index import check_search_index
+from upkeep.doctor.storage import check_storage
 
 Fault = Callable[[pytest.MonkeyPatch], None]
 
@@ -32,7 +35,7 @@ def report(error: Exception) -> Finding:
     def check() -> Iterator[Finding]:
         raise error
 
-    [finding] = doctor.run_check("default database", check)
+    [finding] = run_check("default database", check)
     return finding
 
 
@@ -80,7 +83,7 @@ def test_doctor_says_why_the_storage_takes_no_files(
 
     with monkeypatch.context() as disk:
         disk.setattr(os, "makedirs", refuse)
-        [problem] = doctor.check_storage()
+        [problem] = check_storage()
 
     assert problem.remedy.startswith(remedy)
 
@@ -112,6 +115,6 @@ def test_doctor_names_the_full_disk_of_the_index(
     settings.SEARCH_INDEX = {"path": str(tmp_path / "search.sqlite3")}
     fill_disk(monkeypatch)
 
-    [problem] = doctor.check_search_index()
+    [problem] = check_search_index()
 
     assert problem.remedy == f"free space on the disk of {tmp_path}"

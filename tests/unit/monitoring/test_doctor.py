@@ -31,9 +31,15 @@ from tests.support.servers.proxy import rabbitmq_proxy
 from tests.support.servers.rabbitmq import BLOCKED, PUBLISH
 from tweets.models import Recount
 from twitter_project.settings.local_keys import keys
-from upkeep import doctor
+from upkeep.doctor.configuration import check_secrets
+from upkeep.doctor.databases import check_database
 from upkeep.doctor.findings import Finding, check_version, compare_clock
-from upkeep.doctor.servers import ELASTICSEARCH_VERSIONS
+from upkeep.doctor.live import check_live
+from upkeep.doctor.rabbitmq import check_rabbitmq
+from upkeep.doctor.redis import check_redis
+from upkeep.doctor.runner import run_checks
+from upkeep.doctor.servers import ELASTICSEARCH_VERSIONS, check_elasticsearch, check_grpc
+from upkeep.doctor.storage import check_storage
 
 
 @contextmanager
@@ -69,7 +75,7 @@ def test_a_server_that_is_down_stops_no_other_check(
         setattr(settings, name, url if name == setting else None)
     settings.GRPC_TARGETS = dict.fromkeys(settings.GRPC_TARGETS)
 
-    findings = list(doctor.run_checks())
+    findings = list(run_checks())
 
     [problem] = problems(findings)
     assert problem.component == part
@@ -84,7 +90,7 @@ def test_a_storage_that_takes_no_files(settings: Settings, tmp_path: Path) -> No
     settings.MEDIA_ROOT = tmp_path / "no folder"
     settings.MEDIA_ROOT.touch()
 
-    [problem] = problems(doctor.check_storage())
+    [problem] = problems(check_storage())
 
     assert "takes no files" in problem.text
 
@@ -95,7 +101,7 @@ def test_pictures_on_another_machine_and_videos_that_wait(db: None) -> None:
     due_at = timezone.now() - timedelta(hours=1)
     Media.objects.create(id=2, user_id=1, state=State.PROCESSING, due_at=due_at)
 
-    unshared, late = problems(doctor.check_storage())
+    unshared, late = problems(check_storage())
 
     assert "lacks 1 of the newest pictures" in unshared.text
     assert "run_media_worker" in late.remedy
@@ -106,7 +112,7 @@ def test_a_grpc_server_that_is_down_names_its_command(settings: Settings) -> Non
     settings.GRPC_CHANNELS = {"accounts": network(CLOSED_PORT)}
 
     with new_channels():
-        [problem] = problems(doctor.check_grpc())
+        [problem] = problems(check_grpc())
 
     assert "run_grpc_server accounts" in problem.remedy
 
@@ -116,7 +122,7 @@ def test_an_unapplied_migration(db: None) -> None:
     (newest,) = MigrationLoader(connection).graph.leaf_nodes("tweets")
     MigrationRecorder(connection).record_unapplied(*newest)
 
-    [problem] = problems(doctor.check_database("default"))
+    [problem] = problems(check_database("default"))
 
     assert ".".join(newest) in problem.text
     assert problem.remedy == "manage.py migrate_databases"
@@ -131,7 +137,7 @@ def test_events_that_no_relay_publishes(db: None) -> None:
         created_at=timezone.now() - timedelta(minutes=2),
     )
 
-    [problem] = problems(doctor.check_database("default"))
+    [problem] = problems(check_database("default"))
 
     assert "1 events in the outbox, the oldest 120 s old" in problem.text
     assert problem.remedy == "start run_outbox_relay"
@@ -142,7 +148,7 @@ def test_events_that_no_relay_publishes(db: None) -> None:
 def test_an_unfinished_recount(minutes: int, remedy: str, db: None) -> None:
     Recount.objects.create(due_at=timezone.now() - timedelta(minutes=minutes))
 
-    [finding] = [one for one in doctor.check_database("default") if "recount" in one.text]
+    [finding] = [one for one in check_database("default") if "recount" in one.text]
 
     assert (finding.remedy, finding.is_problem) == (remedy, False)
 
@@ -153,7 +159,7 @@ def test_an_sslmode_that_does_not_verify_the_host(
 ) -> None:
     monkeypatch.setitem(connection.settings_dict["OPTIONS"], "sslmode", mode)
 
-    found = problems(doctor.check_database("default"))
+    found = problems(check_database("default"))
 
     assert [problem.remedy for problem in found] == ["set sslmode=verify-full in its URL"] * count
 
@@ -168,12 +174,12 @@ def test_a_wrong_clock(skew: float, is_problem: bool) -> None:
 def test_a_short_secret_key_and_token_keys_that_are_not_a_pair(
     settings: Settings, tmp_path: Path
 ) -> None:
-    assert problems(doctor.check_secrets()) == []
+    assert problems(check_secrets()) == []
     settings.SECRET_KEY = "short"
     other = keys(tmp_path / "keys.json")["verifying_key"]
     settings.SIMPLE_JWT = {**settings.SIMPLE_JWT, "VERIFYING_KEY": other}
 
-    assert [problem.text.split()[0] for problem in problems(doctor.check_secrets())] == [
+    assert [problem.text.split()[0] for problem in problems(check_secrets())] == [
         "SECRET_KEY",
         "JWT_SIGNING_KEY",
     ]
@@ -181,10 +187,10 @@ def test_a_short_secret_key_and_token_keys_that_are_not_a_pair(
 
 def test_without_a_signing_key_the_verifying_key_is_checked(settings: Settings) -> None:
     settings.SIMPLE_JWT = {**settings.SIMPLE_JWT, "SIGNING_KEY": ""}
-    assert problems(doctor.check_secrets()) == []
+    assert problems(check_secrets()) == []
 
     settings.SIMPLE_JWT = {**settings.SIMPLE_JWT, "VERIFYING_KEY": "no key"}
-    assert len(problems(doctor.check_secrets())) == 1
+    assert len(problems(check_secrets())) == 1
 
 
 @pytest.mark.parametrize(
@@ -215,7 +221,7 @@ def test_dead_letters_of_the_embedded_broker(db: None, settings: Settings) -> No
         queue="general_tweets.dead", message_id="1", routing_key="tweet.created", body=b"{}"
     )
 
-    [problem] = problems(doctor.check_database("default"))
+    [problem] = problems(check_database("default"))
 
     assert (problem.component, problem.text) == ("general_tweets", "1 dead letters")
     assert problem.remedy == "manage.py dead_letters show general_tweets"
@@ -227,7 +233,7 @@ def test_messages_that_a_full_queue_refused(db: None) -> None:
         queue="search_tweets", message_id="1", routing_key="tweet.created", body=b"{}", timestamp=0
     )
 
-    [problem] = problems(doctor.check_database("default"))
+    [problem] = problems(check_database("default"))
 
     assert problem.text == "1 messages wait until the full queue search_tweets has room"
     assert problem.remedy == "start more run_search_worker"
@@ -241,7 +247,7 @@ def test_dead_letters_and_a_queue_without_a_worker(empty_queues: None, settings:
         channel.confirm_delivery()
         channel.basic_publish("", "general_tweets.dead", b"{}")
 
-    found = {(problem.component, problem.remedy) for problem in problems(doctor.check_rabbitmq())}
+    found = {(problem.component, problem.remedy) for problem in problems(check_rabbitmq())}
 
     assert ("general_tweets", "manage.py dead_letters show general_tweets") in found
     assert ("search_tweets", "start run_search_worker") in found
@@ -252,7 +258,7 @@ def test_an_alarm_of_rabbitmq(empty_queues: None, settings: Settings) -> None:
     with rabbitmq_proxy() as (url, proxy):
         settings.RABBITMQ_URL = url
         proxy.stall(after=PUBLISH, reply=BLOCKED)
-        findings = doctor.check_rabbitmq()
+        findings = check_rabbitmq()
 
         problem = next(finding for finding in findings if finding.is_problem)
 
@@ -266,7 +272,7 @@ def test_an_alarm_of_rabbitmq(empty_queues: None, settings: Settings) -> None:
 def test_an_index_without_its_template(settings: Settings) -> None:
     settings.ELASTICSEARCH_INDEX = "doctor-has-none"
 
-    [problem] = problems(doctor.check_elasticsearch())
+    [problem] = problems(check_elasticsearch())
 
     assert problem.component == "doctor-has-none"
     assert problem.remedy == "start run_search_worker"
@@ -281,7 +287,7 @@ def test_an_index_without_newer_fields(settings: Settings) -> None:
         )
         client.indices.create(index=name, mappings={"properties": {"content": {"type": "text"}}})
         try:
-            [problem] = problems(doctor.check_elasticsearch())
+            [problem] = problems(check_elasticsearch())
         finally:
             client.indices.delete(index=name)
             client.indices.delete_index_template(name=name)
@@ -292,10 +298,10 @@ def test_an_index_without_newer_fields(settings: Settings) -> None:
 @pytest.mark.real
 def test_a_redis_that_evicts(own_redis: redis.Redis, settings: Settings) -> None:
     own_redis.config_set("maxmemory-policy", "allkeys-lru")
-    assert problems(doctor.check_redis()) == []  # without a limit it never evicts
+    assert problems(check_redis()) == []  # without a limit it never evicts
     own_redis.config_set("maxmemory", "100mb")
 
-    [problem] = problems(doctor.check_redis())
+    [problem] = problems(check_redis())
 
     assert "allkeys-lru" in problem.text
     assert "noeviction" in problem.remedy
@@ -309,7 +315,7 @@ def test_a_redis_that_cannot_write_its_snapshots(
     own_redis.bgsave()
     wait_until(lambda: own_redis.info("persistence")["rdb_last_bgsave_status"] == "err")
 
-    [problem] = problems(doctor.check_redis())
+    [problem] = problems(check_redis())
 
     assert "can't write to its disk" in problem.text
 
@@ -320,9 +326,9 @@ def test_live_updates_that_nobody_serves(
 ) -> None:
     settings.REDIS_URL = settings.REDIS_URL or "redis://embedded/0"
     presence.expect(alice.id)  # a page was opened
-    [problem] = doctor.check_live()
+    [problem] = check_live()
     assert "run_live_server" in problem.remedy
 
     with live_process() as process:
         assert Client(process, alice).next()["event"] == "subscribed"
-        assert problems(doctor.check_live()) == []
+        assert problems(check_live()) == []

@@ -5,8 +5,8 @@ from pytest_django import Settings
 
 from accounts.models import Passkey, User
 from common.ids import new_id
-from upkeep.doctor import run_checks
 from upkeep.doctor.factors import check_factors
+from upkeep.doctor.runner import run_checks
 
 
 def add_passkey(user: User, host: str) -> None:

@@ -16,9 +16,9 @@ from tests.support.features.factors import SITE_URL
 from tests.support.servers.loopback_sites import Exchange, respond
 from tests.support.servers.small_provider import CLIENT_SECRET, DISCOVERY_PATH, SmallProvider
 from tests.unit.accounts.auth.single_sign_on import conftest
-from upkeep.doctor import run_checks
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.members_only import check_members_only
+from upkeep.doctor.runner import run_checks
 from upkeep.doctor.single_sign_on import check_admission, check_single_sign_on
 
 provider = conftest.provider

@@ -15,8 +15,11 @@ from media.models import Media, State
 from messaging.broker import dead_queue
 from messaging.models import OutboxEvent, QueuedMessage, RefusedMessage
 from tweets.models import Recount
-from upkeep import doctor
+from upkeep.doctor.databases import check_database
 from upkeep.doctor.findings import Finding
+from upkeep.doctor.live import check_live
+from upkeep.doctor.runner import run_check
+from upkeep.doctor.storage import check_storage
 
 RESTART = "read the site's log, and start or restart the site"
 
@@ -35,7 +38,7 @@ def enqueue(queue: str, *, minutes_ago: int, count: int = 1) -> None:
 
 
 def find(component: str) -> Finding:
-    [finding] = [each for each in doctor.check_database("default") if each.component == component]
+    [finding] = [each for each in check_database("default") if each.component == component]
     return finding
 
 
@@ -43,7 +46,7 @@ def report(error: Exception) -> Finding:
     def check() -> Iterator[Finding]:
         raise error
 
-    [finding] = doctor.run_check("default database", check)
+    [finding] = run_check("default database", check)
     return finding
 
 
@@ -91,7 +94,7 @@ def test_no_remedy_names_another_process(transactional_db: None, settings: Setti
     Media.objects.create(id=2, user_id=1, state=State.PROCESSING, due_at=long_ago)
     presence.expect(1)
 
-    findings = [*doctor.check_database("default"), *doctor.check_storage(), *doctor.check_live()]
+    findings = [*check_database("default"), *check_storage(), *check_live()]
 
     assert [finding.remedy for finding in findings if finding.remedy] == [RESTART] * 5
 

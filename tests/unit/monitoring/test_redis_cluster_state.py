@@ -12,7 +12,9 @@ from common.redis.cluster_state import SLOTS, read_state
 from deploy.local.conditions import wait_until
 from deploy.local.redis_cluster import Node, RedisClusterServers
 from tests.support.servers.redis_cluster import make_cluster, on_cluster
-from upkeep import doctor, probes
+from upkeep import probes
+from upkeep.doctor.redis import check_redis
+from upkeep.doctor.runner import run_check
 
 pytestmark = [pytest.mark.real, pytest.mark.slow, pytest.mark.long]
 
@@ -34,7 +36,7 @@ def _healed(cluster: RedisClusterServers) -> Iterator[None]:
 
 
 def problems() -> list[str]:
-    return [f"{each.component}: {each.text}" for each in doctor.check_redis() if each.is_problem]
+    return [f"{each.component}: {each.text}" for each in check_redis() if each.is_problem]
 
 
 def measure() -> dict[tuple[str, ...], float]:
@@ -102,7 +104,7 @@ def test_a_silent_replica_is_behind(cluster: RedisClusterServers) -> None:
     warning = (f"redis {master.address}", f"its replica {replica.address} is behind")
 
     def list_warnings() -> list[tuple[str, str]]:
-        return [(each.component, each.text) for each in doctor.check_redis() if each.is_warning]
+        return [(each.component, each.text) for each in check_redis() if each.is_warning]
 
     os.kill(replica.pid, signal.SIGSTOP)
     try:
@@ -141,7 +143,7 @@ def test_no_node_answers(cluster: RedisClusterServers) -> None:
 
     assert not is_ready()
     assert measure() == {("ok",): 0}
-    [finding] = doctor.run_check("redis", doctor.check_redis)
+    [finding] = run_check("redis", check_redis)
     assert "does not answer" in finding.text
 
 

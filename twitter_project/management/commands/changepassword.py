@@ -9,6 +9,7 @@ from django.core.management.base import BaseCommand, CommandError
 from accounts import services
 from accounts.models import User
 from common.errors import Conflict
+from upkeep.program import PROGRAM
 
 _MAX_ATTEMPTS = 3
 
@@ -31,7 +32,8 @@ class Command(BaseCommand):
         try:
             services.set_password(user_id=user.id, new_password=self._read_password(user))
         except Conflict as error:
-            raise CommandError(f"{error.message}; run `identities unlink {user}` first") from None
+            remedy = f"run `{PROGRAM} identities unlink {user}` first"
+            raise CommandError(f"{error.message}; {remedy}") from None
         self.stdout.write(f"Changed the password of {user} and ended all sessions.")
 
     def _read_password(self, user: User) -> str:

@@ -3,7 +3,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 
-from upkeep import doctor
+from upkeep.doctor.runner import run_checks
 
 
 class Command(BaseCommand):
@@ -21,7 +21,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         problems = 0
-        for finding in doctor.run_checks():
+        for finding in run_checks():
             problems += finding.is_problem
             if finding.is_problem:
                 self.stdout.write(

@@ -15,7 +15,8 @@ from common.redis.client import redis_client
 from deploy.local.redis_cluster import RedisClusterServers, Security
 from tests.support.servers.certificates import Authority
 from tests.support.servers.redis_cluster import make_cluster, on_cluster
-from upkeep import doctor, probes
+from upkeep import probes
+from upkeep.doctor.redis import check_redis
 
 pytestmark = [pytest.mark.real, pytest.mark.slow]
 
@@ -119,5 +120,5 @@ def use_client() -> None:
 
 
 def check_by_doctor() -> None:
-    problems = [each.text for each in doctor.check_redis() if each.is_problem]
+    problems = [each.text for each in check_redis() if each.is_problem]
     assert all("has no replica" in problem for problem in problems)
