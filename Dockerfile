@@ -26,6 +26,8 @@ COPY tweets tweets
 COPY twitter_project twitter_project
 COPY upkeep upkeep
 COPY web web
+# COPY keeps the clone's modes, which depend on its umask, and another user runs the image.
+RUN chmod -R u=rwX,go=rX .
 RUN /venv/bin/python -m compileall -q .
 # The production settings require these variables. collectstatic does not use their values.
 RUN DJANGO_SETTINGS_MODULE=twitter_project.settings.prod DATA_DIR=/data SINGLE_PROCESS=on \
@@ -48,6 +50,7 @@ ENV PATH=/venv/bin:$PATH PYTHONUNBUFFERED=1 PYTHONDONTWRITEBYTECODE=1 DATA_DIR=/
 USER 10001
 EXPOSE 8000
 # For web, the default command; docker-compose.yml sets the checks of the others.
+# Each check ignores the proxy that Docker's configuration may pass to every container.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=30s \
-    CMD ["python", "-c", "import urllib.request; urllib.request.urlopen('http://127.0.0.1:8000/health', timeout=2)"]
+    CMD ["python", "-c", "import urllib.request as r; r.build_opener(r.ProxyHandler({})).open('http://127.0.0.1:8000/health', timeout=2)"]
 CMD ["python", "manage.py", "serve", "--host", "0.0.0.0", "--drain", "5"]

@@ -10,6 +10,7 @@ x-app: &app
 x-node: &node
   image: redis:7-alpine
   restart: unless-stopped
+  logging: &logging { driver: local } # unlike the default driver, it rotates the logs
   # No snapshots: timelines restored from one would lack the entries after it.
   command:
     - redis-server
@@ -81,6 +82,7 @@ services:
   redis-create:
     image: redis:7-alpine
     restart: "no"
+    logging: *logging
     environment: { REDISCLI_AUTH: "${REDIS_PASSWORD:?}" }
     command:
       - sh

@@ -54,7 +54,7 @@ services:
     ports:
       - "127.0.0.1:9201:9200"
     healthcheck:
-      test: ["CMD-SHELL", "curl -fs 'http://127.0.0.1:9200/_cluster/health?wait_for_status=yellow&timeout=3s'"]
+      test: ["CMD-SHELL", "curl -fs --noproxy '*' 'http://127.0.0.1:9200/_cluster/health?wait_for_status=yellow&timeout=3s'"]
       interval: 3s
       timeout: 10s
       retries: 40

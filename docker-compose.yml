@@ -1,9 +1,14 @@
 # The whole system in containers: `docker compose up --wait`, then http://127.0.0.1:8000.
 # Secrets come from the environment or from .env; docs/operations/running.md shows how to make them.
+include: [deploy/database-role.yaml]
+
+x-logging: &logging { driver: local } # unlike the default driver, it rotates the logs
+
 x-app: &app
   image: microblog:latest
   pull_policy: never # the service `migrate` builds it
   restart: unless-stopped
+  logging: *logging
   read_only: true
   tmpfs: [/tmp]
   cap_drop: [ALL]
@@ -18,6 +23,8 @@ x-app: &app
     TWEETS_GRPC: dns:///tweets-grpc:50052
     NOTIFICATIONS_GRPC: dns:///notifications-grpc:50053
     MEDIA_GRPC: dns:///media-grpc:50056
+    # Docker's configuration may pass a proxy to every container, which gRPC would use.
+    no_grpc_proxy: accounts-grpc,tweets-grpc,notifications-grpc,media-grpc
     GRPC_TOKEN_KEYS: ${GRPC_TOKEN_KEYS:?}
     SECRET_KEY: ${SECRET_KEY:?}
     JWT_SIGNING_KEY: none # only web and accounts-grpc have the signing key
@@ -111,7 +118,7 @@ x-storage: &storage
   S3_SECRET_KEY:
 
 x-monitored: &monitored
-  test: ["CMD", "python", "-c", "import urllib.request; urllib.request.urlopen('http://127.0.0.1:9100/health', timeout=2)"]
+  test: ["CMD", "python", "-c", "import urllib.request as r; r.build_opener(r.ProxyHandler({})).open('http://127.0.0.1:9100/health', timeout=2)"]
   interval: 5s
   timeout: 3s
   start_period: 30s
@@ -120,6 +127,7 @@ services:
   proxy:
     image: haproxy:2.6-bookworm
     restart: unless-stopped
+    logging: *logging
     read_only: true
     # HAProxy reads the certificate's key as root, whoever owns it, and then becomes PROXY_USER.
     user: "0"
@@ -251,10 +259,12 @@ services:
   postgres:
     image: postgres:15-alpine
     restart: unless-stopped
+    logging: *logging
     environment:
       POSTGRES_USER: microblog
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?}
       POSTGRES_DB: microblog
+    configs: [{ source: database-role, target: /docker-entrypoint-initdb.d/role.sql }]
     # The interval ends statements whose client has gone.
     command: postgres -c max_connections=300 -c client_connection_check_interval=5s
     volumes: ["postgres:/var/lib/postgresql/data"]
@@ -267,6 +277,7 @@ services:
   redis:
     image: redis:7-alpine
     restart: unless-stopped
+    logging: *logging
     # No snapshots: timelines restored from one would lack the entries after it.
     command: ["redis-server", "--save", "", "--requirepass", "${REDIS_PASSWORD:?}", "--maxmemory", "${REDIS_MAXMEMORY:-0}"]
     environment: { REDISCLI_AUTH: "${REDIS_PASSWORD:?}" }
@@ -281,6 +292,7 @@ services:
     image: rabbitmq:3-management-alpine
     hostname: rabbitmq # names the folder of the node's data
     restart: unless-stopped
+    logging: *logging
     environment:
       RABBITMQ_DEFAULT_USER: microblog
       RABBITMQ_DEFAULT_PASS: ${RABBITMQ_PASSWORD:?}
@@ -294,6 +306,7 @@ services:
   elasticsearch:
     image: docker.elastic.co/elasticsearch/elasticsearch:8.11.0
     restart: unless-stopped
+    logging: *logging
     environment:
       discovery.type: single-node
       ELASTIC_PASSWORD: ${ELASTIC_PASSWORD:?}
@@ -302,7 +315,7 @@ services:
       ES_JAVA_OPTS: -Xms512m -Xmx512m
     volumes: ["elasticsearch:/usr/share/elasticsearch/data"]
     healthcheck:
-      test: ["CMD-SHELL", "curl -fs -u elastic:$$ELASTIC_PASSWORD 'http://127.0.0.1:9200/_cluster/health?wait_for_status=yellow&timeout=3s'"]
+      test: ["CMD-SHELL", "curl -fs --noproxy '*' -u elastic:$$ELASTIC_PASSWORD 'http://127.0.0.1:9200/_cluster/health?wait_for_status=yellow&timeout=3s'"]
       interval: 3s
       timeout: 10s
       retries: 40

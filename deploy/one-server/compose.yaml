@@ -3,6 +3,8 @@
 # so a `$` in it is an ordinary character, and every backup contains it.
 name: microblog-one-server # shares no volume with docker-compose.yml
 
+include: [../database-role.yaml]
+
 x-server: &server
   restart: unless-stopped
   security_opt: ["no-new-privileges:true"]
@@ -38,6 +40,13 @@ services:
     cap_drop: [ALL]
     cap_add: [NET_BIND_SERVICE]
     ports: ["80:80", "443:443"]
+    environment: { NO_PROXY: site } # Docker's configuration may pass a proxy to every container
+    healthcheck:
+      # Caddy listens only once it has accepted its file. A request would also need a certificate.
+      test: [CMD-SHELL, nc -w 2 127.0.0.1 443 </dev/null || nc -w 2 127.0.0.1 80 </dev/null]
+      interval: 5s
+      timeout: 5s
+      start_period: 30s
     volumes:
       - caddy:/data # the certificates
       - type: bind
@@ -65,7 +74,10 @@ services:
         - CMD
         - python
         - -c
-        - import urllib.request; urllib.request.urlopen('http://127.0.0.1:8000/health', timeout=4)
+        # It ignores the proxy that Docker's configuration may pass to every container.
+        - >-
+          import urllib.request as r;
+          r.build_opener(r.ProxyHandler({})).open('http://127.0.0.1:8000/health', timeout=4)
       interval: 10s
       timeout: 5s
       start_period: 30m # migrations run first
@@ -100,8 +112,8 @@ services:
         target: /var/backups/microblog
         bind: { create_host_path: false }
 
-  # PostgreSQL needs no password, because it has no network: only the containers that mount its
-  # socket can reach it. Its major version must be that of the client programs in the Dockerfile.
+  # The site's role needs no password, because PostgreSQL has no network: only the containers that
+  # mount its socket can reach it. Its major version must be that of the Dockerfile's client programs.
   postgres:
     <<: *server
     image: postgres:15-bookworm
@@ -111,6 +123,7 @@ services:
       POSTGRES_DB: microblog
       POSTGRES_HOST_AUTH_METHOD: trust
       POSTGRES_INITDB_ARGS: --encoding=UTF8 --locale=C.UTF-8
+    configs: [{ source: database-role, target: /docker-entrypoint-initdb.d/role.sql }]
     # The interval ends statements whose client has gone.
     command: [postgres, -c, listen_addresses=127.0.0.1, -c, client_connection_check_interval=5s]
     shm_size: 256mb

@@ -33,8 +33,7 @@ def image() -> Iterator[Path]:
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_redis")
 def test_the_images_user_serves_pages_with_all_their_files(image: Path, settings) -> None:
-    collected = list((image / "data").rglob("*"))
-    assert all(path.stat().st_mode & stat.S_IROTH for path in collected)
+    assert [path for path in image.rglob("*") if not path.stat().st_mode & stat.S_IROTH] == []
 
     volume, port, keys = image / "data/media", ports.find_free(), generate()
     volume.mkdir()

@@ -7,6 +7,7 @@ from django.db import connections
 from django.db.utils import NotSupportedError
 
 from upkeep import lost_data
+from upkeep.doctor.database_role import check_role
 from upkeep.doctor.findings import Finding, compare_clock
 from upkeep.doctor.hosts import check_postgresql
 from upkeep.doctor.waiting_work import check_waiting_work
@@ -47,6 +48,7 @@ def check_database(using: str) -> Iterator[Finding]:
         if connection.vendor == "postgresql":
             yield compare_clock(component, lambda: _postgres_time(using))
             yield from check_postgresql(component, using)
+            yield from check_role(component, using)
         yield from check_waiting_work(using)
     finally:
         connection.close()

@@ -20,12 +20,12 @@ def relocate(text: str, root: Path) -> str:
 
 
 def build(root: Path, clone: Path = ROOT) -> None:
+    """Builds from files with the modes of a clone on a hardened server."""
     stage = DOCKERFILE.split("\nFROM ")[1]
     (root / "app").mkdir()
     for name in re.findall(r"(?m)^COPY (\S+) ", stage):
-        subprocess.run(["cp", "-R", clone / name, root / "app"], check=True)
-    subprocess.run(["chmod", "-R", "a+rX", root / "app"], check=True)  # as in a usual clone
-    for command in re.findall(r"(?m)^RUN (.*/venv/bin/python .*)", stage):
+        subprocess.run(["cp", "-R", clone / name, root / "app"], umask=0o077, check=True)
+    for command in re.findall(r"(?m)^RUN (chmod .*|.*/venv/bin/python .*)", stage):
         script = ["/bin/sh", "-c", relocate(command, root)]
         subprocess.run(script, cwd=root / "app", env={}, umask=0o022, check=True)
 
