@@ -106,9 +106,14 @@ class Command(BaseCommand):
         installation = _describe_installation(file)
         for name, text in system_files.render(installation).items():
             self._write(installation.etc / name, text)
+            # The copy keeps the modes, so that root's umask cannot hide the Caddyfile from Caddy.
+            # It also gives them to the folders in /etc, so these must have Debian's mode.
+            for folder in Path(name).parents:
+                (installation.etc / folder).chmod(0o755)
+        etc = shlex.quote(str(installation.etc))
         return (
             "To start the site behind Caddy, run as root:\n"
-            f"  cp --recursive --backup {shlex.quote(str(installation.etc))}/. /etc\n"
+            f"  cp --recursive --backup --preserve=mode {etc}/* /etc\n"
             "  systemctl enable --now microblog\n"
             "  systemctl restart caddy"
         )

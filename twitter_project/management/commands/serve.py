@@ -15,7 +15,7 @@ from django.utils.module_loading import import_string
 from accounts.demo import find_logins
 from accounts.models import User
 from common import command_options as types
-from common import lifecycle
+from common import lifecycle, systemd
 from common.addresses import is_loopback
 from common.database.newer_databases import check_databases
 from common.errors import OUTAGES
@@ -125,6 +125,7 @@ class Command(BaseCommand):
     def _announce(self, greeting: str) -> None:
         self.stdout.write(greeting)
         self.stdout.flush()
+        systemd.notify_ready()
 
 
 def format_greeting(url: str, *, with_demo: bool) -> str:
