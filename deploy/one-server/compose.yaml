@@ -136,7 +136,8 @@ services:
       start_period: 5m
     volumes:
       - postgres:/var/lib/postgresql/data
-      - postgres-socket:/var/run/postgresql
+      # /var/run links to /run. Docker 28 cannot copy the script in if a mount's path has a link.
+      - postgres-socket:/run/postgresql
 
   redis:
     <<: *server

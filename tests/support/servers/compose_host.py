@@ -30,6 +30,7 @@ from tests.support.servers.site_proxies import run_caddy
 
 COMPOSE = yaml.safe_load((ROOT / "deploy/one-server/compose.yaml").read_text())
 SERVICES: dict[str, Any] = COMPOSE["services"]
+_ROLE = yaml.safe_load((ROOT / "deploy/database-role.yaml").read_text())["configs"]["database-role"]
 _TIMEOUT_SECONDS = 300
 
 
@@ -88,7 +89,7 @@ class Project:
 
     def _initialize_volume(self, folder: Path, target: str) -> None:
         """A new volume gets the owner and the mode that its folder has in the image."""
-        if target in ("/tmp", "/var/run/postgresql"):
+        if target in ("/tmp", "/run/postgresql", "/var/run/postgresql"):
             folder.chmod(0o1777)
         elif target in image.OWN_FOLDERS:
             shutil.chown(folder, self._host.uid)
@@ -127,9 +128,12 @@ class Project:
         command = self._translate_command(service, SERVICES[service]["command"])
         check = self._translate_command(service, SERVICES[service]["healthcheck"]["test"][1:])
         options: dict[str, Any] = {"cwd": self._host.image / "app", "env": environment}
+        is_new_database = False
         if service == "postgres":
+            mounts = self.find_mounts(service)
+            is_new_database = not any(mounts["/var/lib/postgresql/data"].iterdir())
             options = self._prepare_postgres(environment)
-            command += ["-k", str(self.find_mounts(service)["/var/run/postgresql"])]
+            command += ["-k", str(mounts["/run/postgresql"])]
         elif service == "redis":
             command += ["--bind", "127.0.0.1", "--port", str(self.ports[service])]
             check[1:1] = ["-p", str(self.ports[service])]
@@ -141,6 +145,9 @@ class Project:
             try:
                 wait_until(lambda: process.poll() is not None or is_healthy(), _TIMEOUT_SECONDS)
                 assert process.poll() is None
+                if is_new_database:
+                    psql = ["psql", "-h", mounts["/run/postgresql"], "-U", "microblog"]
+                    subprocess.run(psql, input=_ROLE["content"], text=True, check=True, **options)
                 yield
             finally:
                 process.send_signal(signal.SIGINT if service == "postgres" else signal.SIGTERM)
