@@ -31,7 +31,7 @@ TOOL_FOLDERS = tuple(
     for name in ("auditing", "benchmarks", "configuration", "deploy", "installation", "monitoring")
 )
 # The tests in these folders use embedded backends, or start servers of their own.
-EMBEDDED_FOLDERS = ("boundaries", "chaos", "clients", "released")
+EMBEDDED_FOLDERS = ("boundaries", "chaos", "clients", "compose", "released")
 # Every test in these folders needs the real servers.
 REAL_FOLDERS = ("e2e", "integration", "stack")
 # APP may name these folders. Each test in the other folders needs a further program.
@@ -47,6 +47,9 @@ APP_FOLDERS = {
         "released",
     )
 }
+
+# Every test of this part needs a Docker engine.
+DOCKER_PART = "compose"
 
 # A test with one of these markers gets the marker `system`, too.
 SYSTEM_MARKERS = ("slow", "demo")
@@ -121,6 +124,7 @@ PARTS = {
     "stack": Part(("stack", "integration", "e2e")),
     "chaos": Part(("chaos",)),
     "clients": Part(("clients",), programs=(*_LONG_PROGRAMS, *CLIENTS)),
+    DOCKER_PART: Part(("compose",), programs=()),
 }
 
 

@@ -21,6 +21,7 @@ from deploy.local.interrupts import Interrupted, raise_on_interrupts
 from deploy.results import Results, has_passed, summarise
 from deploy.runs import EMBEDDED, REAL, ROOT, Run
 from deploy.services import lifecycle, programs
+from deploy.services.compose import NO_DOCKER_MESSAGE, is_docker_available
 
 PYTEST = [
     *(sys.executable, "-m", "pytest", "--tb=short", "-rN"),
@@ -45,6 +46,9 @@ def main() -> int:
     raise_on_interrupts()
     try:
         planned_runs, problem = plan(arguments), None
+        if all(run.part == runs.DOCKER_PART for run in planned_runs) and not is_docker_available():
+            print(f"{command}: skipped: {NO_DOCKER_MESSAGE}")
+            return 0
         with ExitStack() as servers:
             if not arguments.no_services and (problem := _prepare(planned_runs, servers)):
                 print(f"{command}: {problem}", flush=True)

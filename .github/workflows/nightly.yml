@@ -17,7 +17,8 @@ jobs:
       fail-fast: false
       matrix:
         part:
-          [writing, reading, apis, federation, access, browser, formats, tools, stack, chaos, clients]
+          [writing, reading, apis, federation, access, browser, formats, tools, stack, chaos, clients,
+           compose]
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
@@ -25,6 +26,8 @@ jobs:
       - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5.6.0
         with:
           python-version: "3.11"
+      - if: matrix.part == 'compose' # without an engine, the part would be skipped
+        run: docker info && docker compose version
       - run: make test FULL=1 PART=${{ matrix.part }}
 
   api:

@@ -8,6 +8,8 @@ from pathlib import Path
 
 from deploy.local.errors import DeployError
 
+NO_DOCKER_MESSAGE = "no Docker engine answers: install Docker with Compose, and check `docker info`"
+
 
 def is_docker_available() -> bool:
     """Returns whether a Docker engine responds and the client has `compose`."""

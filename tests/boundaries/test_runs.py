@@ -158,6 +158,15 @@ def test_names_choose_folders_and_backends(words: str, expected: list[object]) -
     assert [(planned.backends, " ".join(planned.folders)) for planned in plan(words)] == expected
 
 
+def test_without_docker_the_part_compose_says_so_and_is_skipped(tmp_path: Path) -> None:
+    environment = {"PATH": str(tmp_path)}
+
+    result = run("-m", "deploy.test", "--full", "--part", "compose", environment=environment)
+
+    assert result.stdout.startswith("make test: skipped: no Docker engine answers")
+    assert result.returncode == 0
+
+
 def test_full_runs_everything_even_with_app_all() -> None:
     assert plan("--full --app all") == plan("--full")
 
@@ -179,7 +188,7 @@ def test_without_servers_each_folder_runs_once_on_embedded_backends() -> None:
         ),
         ("--app all,nope", "APP=nope is unknown"),
         ("--app browser", "run `make test FULL=1 PART=browser`"),
-        ("--full --part all", r"PART=all is unknown; choose from writing, .*, clients"),
+        ("--full --part all", r"PART=all is unknown; choose from writing, .*, compose"),
         ("--app feed --part browser", "give either APP or PART"),
     ],
 )
