@@ -3,6 +3,9 @@
 import json
 import re
 import subprocess
+import sys
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from importlib.resources import files
 from ipaddress import IPv4Address, IPv4Network
 from pathlib import Path
@@ -12,9 +15,14 @@ import jsonschema
 import pytest
 import yaml
 
+from deploy.local import ports
 from tests.boundaries.test_boundaries import PRODUCTION
 from tests.support.commands import ROOT, run
 from tests.support.plugins.programs import environment_with
+from tests.support.servers.image import DOCKERFILE
+from upkeep.doctor import database_role
+
+SITE_FILES = ("docker-compose.yml", "docker-compose.cluster.yml", "deploy/one-server/compose.yaml")
 
 # The variables of the manual that `.env` must not change: the Compose file lays out the processes.
 _OF_THE_LAYOUT = re.compile(
@@ -51,6 +59,57 @@ def test_a_compose_file_is_valid(name: str) -> None:
     schema = files("check_jsonschema") / "builtin_schemas/vendor/compose-spec.json"
 
     jsonschema.validate(yaml.safe_load((ROOT / name).read_text()), json.loads(schema.read_text()))
+
+
+@pytest.mark.parametrize("name", SITE_FILES)
+def test_every_container_of_a_site_rotates_its_log(name: str) -> None:
+    services = yaml.safe_load((ROOT / name).read_text())["services"].values()
+    lasting = [service for service in services if "image" in service and "profiles" not in service]
+
+    assert {service.get("logging", {}).get("driver") for service in lasting} == {"local"}
+
+
+@pytest.mark.parametrize("name", ["docker-compose.yml", "deploy/one-server/compose.yaml"])
+def test_a_new_database_gets_the_script_that_doctor_names(name: str) -> None:
+    compose = yaml.safe_load((ROOT / name).read_text())
+    [included], [mount] = compose["include"], compose["services"]["postgres"]["configs"]
+    configs = yaml.safe_load((ROOT / name).parent.joinpath(included).read_text())["configs"]
+
+    assert "content" in configs[mount["source"]]
+    assert mount["target"].startswith("/docker-entrypoint-initdb.d/")
+    assert any(step.endswith(f" -f {mount['target']}") for step in database_role.STEPS)
+
+
+def list_http_checks() -> list[object]:
+    """Returns the command of each health check that makes an HTTP request."""
+    [of_image] = re.findall(r"(?m)^HEALTHCHECK .* CMD (.+)", DOCKERFILE)
+    checks = {"Dockerfile": json.loads(of_image)}
+    for name in (*SITE_FILES, "docker-compose.test.yml"):
+        for service, options in yaml.safe_load((ROOT / name).read_text())["services"].items():
+            kind, *words = options.get("healthcheck", {}).get("test", ["NONE"])
+            words = ["/bin/sh", "-c", *words] if kind == "CMD-SHELL" else words
+            if "http://" in "".join(words) and words not in checks.values():
+                checks[f"{name}:{service}"] = words
+    return [pytest.param(words, id=name) for name, words in checks.items()]
+
+
+class _Healthy(BaseHTTPRequestHandler):
+    def do_GET(self) -> None:
+        self.send_response(200)
+        self.end_headers()
+
+
+@pytest.mark.parametrize("check", list_http_checks())
+def test_a_health_check_ignores_the_proxy_of_dockers_configuration(check: list[str]) -> None:
+    environment = {
+        "PATH": f"{Path(sys.executable).parent}:{environment_with('curl')['PATH']}",
+        "http_proxy": f"http://127.0.0.1:{ports.find_free()}",
+    }
+    with HTTPServer(("127.0.0.1", 0), _Healthy) as server:
+        threading.Thread(target=server.handle_request, daemon=True).start()
+        words = [re.sub(r":\d+/", f":{server.server_port}/", word) for word in check]
+
+        assert subprocess.run(words, env=environment, check=False).returncode == 0
 
 
 def test_every_process_that_uses_redis_uses_the_cluster_of_compose() -> None:

@@ -39,6 +39,12 @@ def test_ten_commands_install_a_site() -> None:
     assert INIT.endswith("manage.py init")  # Restore counts on its place
 
 
+def test_systemctl_waits_until_the_site_has_started() -> None:
+    unit = system_files.render(describe_installation())["systemd/system/microblog.service"]
+
+    assert {"Type=notify", "TimeoutStartSec=infinity"} <= set(unit.splitlines())
+
+
 def test_no_guide_puts_a_variable_where_sudo_drops_it() -> None:
     before_command = re.compile(r"(?:^|`)(?:[A-Z_]+=\S* )+(?:sudo|manage\.py|microblog) ", re.M)
     pages = (ROOT / "docs/operations").glob("*.md")
@@ -170,6 +176,38 @@ def test_init_changes_nothing_in_an_installed_site(site: Site) -> None:
     assert [file.read_text() for file in files] == before
     assert "Wrote" not in output
     assert "has an administrator already" in output
+
+
+@LONG
+def test_every_user_can_read_the_copied_files_whatever_the_umask(
+    site: Site, tmp_path: Path
+) -> None:
+    home, copy = site.server.home, INSTALL[7].replace(" /etc", f" {tmp_path}")
+    shutil.rmtree(home / "etc")
+    init = shlex.quote(f"umask 077 && {INIT.removeprefix('sudo -u microblog ')}")
+    output = site.server.run(f"sh -c {init}")
+
+    subprocess.run(["/bin/sh", "-c", copy], cwd=home, umask=0o077, check=True)
+
+    modes = {path: stat.filemode(path.stat().st_mode) for path in tmp_path.rglob("*")}
+    assert modes[tmp_path / "caddy/Caddyfile"] == "-rw-r--r--"
+    assert set(modes.values()) == {"-rw-r--r--", "drwxr-xr-x"}
+    assert INSTALL[7] in output.replace(f"{home}/", "")
+
+
+@LONG
+def test_doctor_refuses_a_wrong_value_while_the_site_still_runs(site: Site) -> None:
+    [[check, _]] = read_commands("Change the configuration")
+    file = site.server.home / ".env"
+    text = file.read_text()
+    file.write_text(f"{text}REGISTRATION=opne\n")
+    try:
+        output = site.server.run(check, status=1)
+    finally:
+        file.write_text(text)
+
+    assert "REGISTRATION" in output
+    assert site.client.get("/login").status_code == 200
 
 
 @LONG

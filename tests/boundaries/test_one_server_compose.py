@@ -209,7 +209,7 @@ def test_a_restart_applies_a_new_variable(site: Site) -> None:
     with (site.host.compose_folder / "config/.env").open("a") as file:
         file.write("TWEET_LENGTH=500\n")
 
-    site.host.run("docker compose restart site")
+    site.host.run_all(read_commands("Change the configuration", PAGE)[0])
 
     configuration = site.client.get("/api/v1/instance").json()["configuration"]
     assert configuration["statuses"]["max_characters"] == 500

@@ -9,6 +9,7 @@ import re
 import select
 import shlex
 import shutil
+import socket
 import subprocess
 import sys
 import tempfile
@@ -16,9 +17,10 @@ from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
+import httpx
+
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from deploy.local.probes import responds
 from deploy.services.servers import PASSWORD, USER, Ports, list_servers
 from tests.support.commands import ROOT
 from tests.support.plugins.programs import require_program
@@ -144,14 +146,22 @@ class OneServer:
     @contextmanager
     def _serve(self) -> Iterator[None]:
         words, environment = self._read_unit("microblog")
-        with subprocess.Popen(words, cwd=self.home, env=environment) as process:
-            try:
-                health = f"http://127.0.0.1:{self.port}/health"
-                wait_until(lambda: process.poll() is not None or responds(health), _TIMEOUT_SECONDS)
-                assert process.poll() is None
-                yield
-            finally:
-                process.terminate()
+        with _listen_as_systemd(self.folder / "notify") as systemd:
+            environment["NOTIFY_SOCKET"] = systemd.getsockname()
+            with subprocess.Popen(words, cwd=self.home, env=environment) as process:
+                try:
+                    wait_until(
+                        lambda: (
+                            process.poll() is not None or select.select([systemd], [], [], 0)[0]
+                        ),
+                        _TIMEOUT_SECONDS,
+                    )
+                    assert process.poll() is None
+                    assert systemd.recv(100) == b"READY=1"
+                    assert httpx.get(f"http://127.0.0.1:{self.port}/health", timeout=60).is_success
+                    yield
+                finally:
+                    process.terminate()
 
     @contextmanager
     def _caddy(self) -> Iterator[None]:
@@ -159,6 +169,14 @@ class OneServer:
         with run_caddy(self.folder, caddyfile, self.https_port, https_port=self.https_port):
             wait_until(lambda: list(self.folder.glob(".local/share/caddy/certificates/*/*/*.json")))
             yield
+
+
+def _listen_as_systemd(path: Path) -> socket.socket:
+    """Returns the socket on which a unit of `Type=notify` says that it has started."""
+    path.unlink(missing_ok=True)
+    listener = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
+    listener.bind(str(path))
+    return listener
 
 
 @contextmanager
