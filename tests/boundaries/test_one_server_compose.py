@@ -14,6 +14,7 @@ from pathlib import Path
 
 import httpx
 import jsonschema
+import psycopg2
 import pytest
 from django_otp.oath import totp
 from websocket import create_connection
@@ -193,6 +194,17 @@ def test_values_keep_their_dollar_signs_and_quotes(site: Site) -> None:
     assert site.mail.mails[-1]["To"] == "you@example.com"
     assert site.mail.logins[-1][0] == MAIL_PASSWORD
     assert site.client.get("/api/v1/instance").json()["title"] == SITE_NAME
+
+
+@LONG
+def test_the_sites_role_is_ordinary_and_the_superuser_is_not_trusted(site: Site) -> None:
+    project = site.host.project
+    server = {"host": project.volumes / "postgres-socket", "port": project.ports["postgres"]}
+
+    with closing(psycopg2.connect(user="microblog", **server)) as connection:
+        assert connection.get_parameter_status("is_superuser") == "off"
+    with pytest.raises(psycopg2.OperationalError, match="Peer authentication failed"):
+        psycopg2.connect(user="postgres", **server)
 
 
 @LONG
