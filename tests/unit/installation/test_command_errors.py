@@ -44,6 +44,7 @@ def test_an_outage_is_reported_as_a_server_that_does_not_answer(
     kind: type[Exception], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(command_line, "_execute", Failing(kind("connection\n  refused")))
+    monkeypatch.delenv("REDIS_URL", raising=False)  # or the message would name it
 
     assert run_command() == "a server does not answer: connection refused"
 
