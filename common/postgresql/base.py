@@ -79,13 +79,7 @@ class _Operations(DatabaseOperations):
 class DatabaseWrapper(SharingWrapper):
     ops_class = _Operations
     SchemaEditorClass = SchemaEditor
-    shared_attributes = (
-        *SharingWrapper.shared_attributes,
-        "checked_at",
-        "_configured_servers",
-        "_server",
-    )
-    checked_at = float("-inf")  # the time of the last health check
+    shared_attributes = (*SharingWrapper.shared_attributes, "_configured_servers", "_server")
     _configured_servers: Server
     _server: Server  # the open connection's server
 

@@ -18,22 +18,27 @@ class Pool:
 
     def __init__(self) -> None:
         self._changed = threading.Condition(threading.Lock())
-        self._idle: list[State] = []
+        self._idle: dict[object, State] = {}  # by connection, in the order of their return
         self._borrowed_count = 0
 
-    def borrow(self) -> State | None:
-        """Returns the connection that was used last, or None if the caller should open one."""
+    def borrow(self, preferred_connection: object) -> State | None:
+        """Returns an idle connection, or None if the caller should open one.
+
+        A thread prefers its last connection, which has already prepared the thread's statements.
+        """
         with self._changed:
             self._changed.wait_for(lambda: self._idle or self._borrowed_count < SIZE, WAIT_SECONDS)
             self._borrowed_count += 1
-            return self._idle.pop() if self._idle else None
+            if not self._idle:
+                return None
+            return self._idle.pop(preferred_connection, None) or self._idle.popitem()[1]
 
-    def give_back(self, connection: State) -> bool:
+    def give_back(self, state: State) -> bool:
         """Takes a connection back. Returns False if it is one too many, and must be closed."""
         with self._changed:
             if self._idle and self._borrowed_count + len(self._idle) > SIZE:
                 return False
-            self._idle.append(connection)
+            self._idle[state["connection"]] = state
             self._borrowed_count -= 1
             self._changed.notify()
             return True

@@ -15,12 +15,16 @@ from psycopg2.extensions import TRANSACTION_STATUS_IDLE
 
 from common.postgresql.pool import Pool, State, find_pool
 
+# A borrowed connection is checked unless it has just been, as for a request's previous statement.
+_TRUSTED_SECONDS = 0.05
+
 
 class SharingWrapper(base.DatabaseWrapper):
     """Behaves like Django's wrapper, unless sharing is on for its database."""
 
     # These attributes travel with a connection from thread to thread.
-    shared_attributes: ClassVar[tuple[str, ...]] = ("connection", "close_at")
+    shared_attributes: ClassVar[tuple[str, ...]] = ("connection", "close_at", "checked_at")
+    checked_at = float("-inf")  # the time of the last health check
     health_check_enabled: bool
     health_check_done: bool
 
@@ -35,7 +39,7 @@ class SharingWrapper(base.DatabaseWrapper):
         if pool is None:
             super().connect()
             return
-        state = pool.borrow()
+        state = pool.borrow(self._last_connection)
         try:
             if state:
                 self._adopt(state)
@@ -52,8 +56,7 @@ class SharingWrapper(base.DatabaseWrapper):
         vars(self).update(state)
         self.closed_in_transaction = self.needs_rollback = self.errors_occurred = False
         self.autocommit = self.health_check_enabled = True
-        if self.connection is not self._last_connection:
-            self.health_check_done = False
+        self.health_check_done = time.monotonic() - self.checked_at < _TRUSTED_SECONDS
         self.close_if_health_check_failed()
         if self.connection is not None and self._last_connection is None:
             connection_created.send(sender=type(self), connection=self)

@@ -8,7 +8,7 @@ import pytest
 from django.db import DataError, OperationalError, connections
 from django.db.transaction import atomic  # noqa: TID251 no service uses this alias
 
-from common.postgresql import deadlines, pool, waiting
+from common.postgresql import deadlines, pool, sharing, waiting
 from common.postgresql.base import DatabaseWrapper
 from deploy.local.conditions import wait_until
 from deploy.local.readiness import connect
@@ -35,8 +35,8 @@ def new_thread(transactional_db: None, monkeypatch: pytest.MonkeyPatch) -> Itera
     del connections[ALIAS]
     deadlines.set_for_process(None)
     waiting.forget_hangs()
-    for state in shared_pool._idle:
-        state["connection"].close()
+    for connection in shared_pool._idle:
+        connection.close()
     assert shared_pool._borrowed_count == 0
 
 
@@ -88,11 +88,24 @@ def test_a_thread_that_never_opened_a_connection_sends_wakeups(new_thread: NewTh
     assert borrower.execute_wrappers == opener.execute_wrappers != []
 
 
-def test_a_dead_connection_is_not_lent(new_thread: NewThread) -> None:
-    pid = run(new_thread())
+@pytest.mark.parametrize("is_same_thread", [False, True])
+def test_a_dead_connection_is_not_lent(
+    new_thread: NewThread, monkeypatch: pytest.MonkeyPatch, is_same_thread: bool
+) -> None:
+    monkeypatch.setattr(sharing, "_TRUSTED_SECONDS", 0.0)
+    wrapper = new_thread()
+    pid = run(wrapper)
     run(connections["default"], f"SELECT pg_terminate_backend({pid}, 10000)")
 
-    assert run(new_thread()) != pid
+    assert run(wrapper if is_same_thread else new_thread()) != pid
+
+
+def test_a_thread_gets_its_last_connection_if_that_is_free(new_thread: NewThread) -> None:
+    first, second = new_thread(), new_thread()
+    with first.cursor():
+        second_pid = run(second)
+
+    assert run(second) == second_pid != run(first)
 
 
 def test_an_old_connection_is_replaced_after_the_commits_callbacks(new_thread: NewThread) -> None:
