@@ -29,6 +29,7 @@ class Commands:
     start_servers: str = ""
     site_log: str = ""
     proxy_log: str = ""
+    back_up: str = ""  # a service that makes a backup, and its log
 
 
 _COMPOSE_COMMANDS = Commands(
@@ -73,6 +74,7 @@ def find_commands(script: Path, environment: Mapping[str, str]) -> Commands:
         start_servers="systemctl start postgresql redis-server",
         site_log="journalctl -u microblog",
         proxy_log="journalctl -u caddy",
+        back_up="systemctl start microblog-backup; journalctl -u microblog-backup -n 20",
     )
 
 

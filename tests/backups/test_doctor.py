@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.conf import settings as django_settings
 from django.utils import timezone
 from pytest_django import Settings
 
@@ -29,6 +30,7 @@ def test_a_site_without_a_backup_gets_a_warning() -> None:
 
     assert finding.text.endswith("has no backup of this site")
     assert finding.is_warning
+    assert f"`manage.py backup {django_settings.BACKUP_DIR}`" in finding.remedy
 
 
 @pytest.mark.parametrize(

@@ -100,8 +100,9 @@ def test_a_site_without_its_volumes_begins_again_as_printed(host: ComposeHost) -
     _, restore, init, start = lose_volumes(host)
     host.inputs = [*ERINS_ANSWERS]
 
-    host.run_all([init, start])
+    output = host.run_all([init, start])
 
+    assert "Warning: backups will fail" in output
     assert can_log_in(host.project.ports["site"], ERIN)
     assert restore in host.run(f"{MANAGE} backup /var/backups/microblog", status=1)
 
@@ -166,6 +167,14 @@ def test_doctor_notices_that_caddy_is_down(host: ComposeHost) -> None:
 
     assert "the connection fails" in line
     assert list_commands(line) == ["docker compose logs caddy"]
+
+
+def test_doctor_reports_a_database_that_is_down_once(host: ComposeHost) -> None:
+    url = "postgres://microblog@127.0.0.1:1/microblog"
+
+    output = host.run(f"docker compose run --rm -e DATABASE_URL={url} manage doctor", status=1)
+
+    assert re.findall(r"(?m)^PROBLEM +(.+?):", output) == ["default database"]
 
 
 def find_init() -> str:

@@ -139,8 +139,9 @@ def read_history(folder: Path) -> History:
     is_left_over = accounts.vendor not in newest_manifest.vendors and accounts.vendor == "sqlite"
     if not site_backups or is_left_over or (newest_manifest.accounts and not count):
         restore = f"`{PROGRAM} restore {shlex.quote(str(folder))} --replace`"
-        remedy = f"if this site has lost its data, stop it and run {restore}; otherwise "
-        remedy += "move those backups to another folder, or " if count else ""
+        remedy = f"to replace this site with the one in the backups, stop it and run {restore}; "
+        remedy += "to keep this site, move those backups to another folder; " if count else ""
+        remedy += "otherwise "
         raise ForeignFolder(
             f"{folder} holds backups of another site ({newest_manifest.site_name}, "
             f"{describe_count(newest_manifest.accounts, 'account')}) "

@@ -62,7 +62,12 @@ def describe_size(size: int) -> str:
 def explain_errors(consequence: str) -> Iterator[None]:
     """Turns errors of disks and servers into one sentence, which ends with `consequence`."""
     try:
-        yield
+        try:
+            yield
+        except Unavailable as error:  # the storage hides the reason from the site's visitors
+            if isinstance(error.__cause__, PermissionError):
+                raise error.__cause__ from None
+            raise
     except OSError as error:
         prefix = f"{error.filename}{format_cause(error)}: " if error.filename else ""
         remedy = ""

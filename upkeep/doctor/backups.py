@@ -1,6 +1,7 @@
 """Checks the age of the newest backup, because nobody notices a failing nightly job."""
 
 import os
+import shlex
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -15,11 +16,10 @@ from upkeep.backups.manifest import Manifest
 from upkeep.backups.reporting import describe_count
 from upkeep.container_advice import advise_on_owner
 from upkeep.doctor.findings import Finding
-from upkeep.program import PROGRAM
+from upkeep.program import COMMANDS, PROGRAM
 from upkeep.symptoms import Symptom
 
 MAX_AGE = timedelta(days=2)
-_REMEDY = f"run the scheduled `{PROGRAM} backup` now, and read its output"
 
 
 def check_backups() -> Iterator[Finding]:
@@ -29,9 +29,10 @@ def check_backups() -> Iterator[Finding]:
     try:
         newest = read_history(folder).newest if folder.exists() else None
     except OSError as error:
-        text = f"can't read {folder}: {error.strerror}"
+        path = Path(error.filename or folder)  # it may be in the data folder
+        text = f"can't read {path}: {error.strerror}"
         remedy = "give the site's user this folder, or correct BACKUP_DIR"
-        yield Finding("backup", text, advise_on_owner(folder, otherwise=remedy))
+        yield Finding("backup", text, advise_on_owner(path, otherwise=remedy))
         return
     except ForeignFolder as error:
         yield Finding("backup", error.problem, error.remedy)
@@ -53,14 +54,19 @@ def check_backups_from_site() -> Iterator[Finding]:
         yield _report_missing(f"no backup to {folder} is recorded")
 
 
+def _advise_on_backup() -> str:
+    command = COMMANDS.back_up or f"{PROGRAM} backup {shlex.quote(str(settings.BACKUP_DIR))}"
+    return f"run `{command}`, and read its output; then check that it runs every night"
+
+
 def _report_missing(text: str) -> Finding:
-    return Finding("backup", text, _REMEDY, is_warning=True, symptom=Symptom.NO_BACKUP)
+    return Finding("backup", text, _advise_on_backup(), is_warning=True, symptom=Symptom.NO_BACKUP)
 
 
 def _check_newest(folder: Path, backup: Manifest | receipt.Receipt) -> Iterator[Finding]:
     created_at = datetime.fromisoformat(backup.created_at)
     age = timesince(created_at, depth=1).replace("\xa0", " ")
-    remedy = _REMEDY if timezone.now() - created_at > MAX_AGE else ""
+    remedy = _advise_on_backup() if timezone.now() - created_at > MAX_AGE else ""
     text = f"the newest in {folder} is {age} old"
     yield Finding("backup", text, remedy, symptom=Symptom.OLD_BACKUP)
     if backup.lost_files:

@@ -7,6 +7,7 @@ from socket import gaierror
 from urllib.error import HTTPError, URLError
 
 from django.conf import settings
+from django.db import OperationalError
 from redis.exceptions import RedisClusterException
 
 from common.errors import OUTAGES, Unavailable, one_line
@@ -32,6 +33,7 @@ _OUTAGES_OF_CLIENTS = {
     "botocore.exceptions": ("ConnectionError", "HTTPClientError"),
     "elasticsearch": ("TransportError",),
     "pika.exceptions": ("AMQPConnectionError",),
+    "psycopg2": ("OperationalError",),  # backups use it without Django
 }
 # PostgreSQL gives no error code while a client connects, so only its text tells the cause.
 _FULL_DISK_PHRASES = ("no space left on device", "disk quota exceeded", "disk is full")
@@ -61,6 +63,10 @@ def describe_failure(component: str, error: Exception) -> Finding:
     elif find_write_error(settings.DATA_DIR) in FULL_ERRORS:  # a full disk stops a local server
         remedy = f"free space on the disk of {settings.DATA_DIR}; if it still fails, {remedy}"
     return Finding(component, f"does not answer: {text}", remedy)
+
+
+def is_database_outage(error: Exception) -> bool:
+    return isinstance(error, OperationalError) or _is_outage_of("psycopg2", error)
 
 
 def _is_outage(error: Exception) -> bool:

@@ -12,7 +12,7 @@ from upkeep.doctor.configuration import check_restore, check_secrets, check_sett
 from upkeep.doctor.databases import check_database
 from upkeep.doctor.demo import check_demo_accounts
 from upkeep.doctor.factors import check_factors
-from upkeep.doctor.failures import describe_failure
+from upkeep.doctor.failures import describe_failure, is_database_outage
 from upkeep.doctor.federation import check_federation
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.hosts import check_processes, check_queue_members
@@ -35,8 +35,11 @@ Check = Callable[[], Iterator[Finding]]
 
 def run_checks() -> Iterator[Finding]:
     yield Finding("version", describe_version())
+    has_database_problem = False
     for using in connections:
-        yield from run_check(f"{using} database", partial(check_database, using))
+        for finding in run_check(f"{using} database", partial(check_database, using)):
+            has_database_problem |= finding.is_problem
+            yield finding
     checks: dict[str, Check] = {
         "redis": check_redis,
         "live updates": check_live,
@@ -66,12 +69,15 @@ def run_checks() -> Iterator[Finding]:
         "settings": check_settings,
     }
     for name, check in checks.items():
-        yield from run_check(name, check)
+        yield from run_check(name, check, has_database_problem=has_database_problem)
 
 
-def run_check(component: str, check: Check) -> Iterator[Finding]:
+def run_check(
+    component: str, check: Check, *, has_database_problem: bool = False
+) -> Iterator[Finding]:
     """Yields the check's findings. An exception becomes a finding, so other checks still run."""
     try:
         yield from check()
     except Exception as error:
-        yield describe_failure(component, error)
+        if not (has_database_problem and is_database_outage(error)):  # it was reported once
+            yield describe_failure(component, error)

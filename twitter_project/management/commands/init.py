@@ -169,11 +169,20 @@ class Command(BaseCommand):
         else:
             self.stdout.write(f"Kept {path}, which differs. To renew it, delete it and run init.")
 
+    def _warn_of_earlier_backups(self) -> None:
+        """A site that begins again cannot back up beside the backups of its lost data."""
+        from upkeep.doctor.backups import check_backups  # it needs the settings
+
+        for finding in check_backups():
+            if finding.is_problem:
+                self.stdout.write(f"\nWarning: backups will fail: {finding.text}: {finding.remedy}")
+
     def _finish(self, start_steps: str, admin: administrator.Administrator | None) -> None:
         if admin:
             key = administrator.create(admin)
             self.stdout.write(f"\nCreated {admin.username}. Add this to an authenticator app now:")
             self.stdout.write(key)
+            self._warn_of_earlier_backups()
         else:
             self.stdout.write(
                 "\nThe site has an administrator already. "
