@@ -8,6 +8,7 @@ import psycopg2
 import pytest
 
 from deploy.local.conditions import wait_until
+from deploy.services.servers import PASSWORD
 from tests.boundaries.test_serving import ids, sign_in
 from tests.support.servers.own_postgres import postgres_url, run_postgres
 from tests.support.servers.serving import FAST_SIGNUP_ENV, start
@@ -23,10 +24,10 @@ def test_a_site_with_20_connections_serves_a_burst_and_then_holds_12_at_most(
     with run_postgres() as port, closing(psycopg2.connect(postgres_url(port))) as connection:
         connection.autocommit = True
         database = connection.cursor()
-        database.execute("CREATE USER club PASSWORD 'club' CONNECTION LIMIT 20")
+        database.execute(f"CREATE USER club PASSWORD '{PASSWORD}' CONNECTION LIMIT 20")
         database.execute("CREATE DATABASE club OWNER club")
         variables = FAST_SIGNUP_ENV | {
-            "DATABASE_URL": f"postgres://club:club@127.0.0.1:{port}/club",
+            "DATABASE_URL": f"postgres://club:{PASSWORD}@127.0.0.1:{port}/club",
             "FEDERATION": "open",
             "SITE_URL": "https://club.test",
         }
