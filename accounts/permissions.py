@@ -55,12 +55,13 @@ def confirm_email(*, user_id: int, owner_id: int) -> Decision:
 
 
 @Rule
-def reset_password(*, has_trusted_email: bool, is_unused: bool) -> Decision:
+def reset_password(*, has_trusted_email: bool, is_unused: bool, is_members_only: bool) -> Decision:
     """Allows a password reset if the e-mail address is trusted or the account is unused.
 
     An unconfirmed address may belong to a stranger, who must not gain access to the user's data.
+    On a members-only site, even an unused account lets its holder read the site.
     """
-    return has_trusted_email or is_unused
+    return has_trusted_email or (is_unused and not is_members_only)
 
 
 @Rule
@@ -364,14 +365,6 @@ def manage(*, by_superuser: bool, target_is_staff: bool) -> Decision:
 def change_membership(*, may_manage: bool) -> Decision:
     """Lets those who may suspend an account mark it as left, and readmit it."""
     return may_manage or Forbidden("you may not change this account")
-
-
-@Rule
-def correct_email(*, by_superuser: bool, is_unconfirmed: bool) -> Decision:
-    """Only its owner changes a trusted address, because it can reset the password."""
-    if not by_superuser:
-        return Forbidden("only administrators correct an e-mail address")
-    return is_unconfirmed or Forbidden("this account has no unconfirmed e-mail address")
 
 
 @Rule

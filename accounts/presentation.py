@@ -16,9 +16,9 @@ from hydration.fields import serialize_shape
 from hydration.shapes import Json, serialize_author, serialize_user
 
 _MAX_NAMED_FRIENDS = 3  # per suggestion
-_MAX_REPORTED_LINKS = 3
+_MAX_REPORTED_RECORDS = 3
 # One log-in is not enough to end the notice, because the link's maker could have made that log-in.
-_LINK_NOTICE_DURATION = timedelta(days=7)
+_NOTICE_DURATION = timedelta(days=7)
 
 
 def serialize_account(row: User) -> Json:
@@ -49,18 +49,26 @@ def serialize_email(row: User) -> Json:
     }
 
 
-def serialize_password_links(row: User) -> Json:
-    """Reports each password link until the member has been seen a week after it was made.
+def serialize_interventions(row: User) -> dict[str, list[Json]]:
+    """Returns all that staff did to the account's access, oldest first."""
+    return {"password_links": row.password_links or [], "interventions": row.list_interventions()}
+
+
+def serialize_recent_interventions(row: User) -> Json:
+    """Reports each record until the member has been seen a week after it was made.
 
     `row` must have the `last_login` from before this log-in.
     """
-    links = [
-        link
-        for link in (row.password_links or [])[-_MAX_REPORTED_LINKS:]
-        if not row.last_login
-        or row.last_login < parse_time(link["made_at"]) + _LINK_NOTICE_DURATION
-    ]
-    return {"password_links": links} if links else {}
+
+    def is_recent(record: Json) -> bool:
+        reported_until = parse_time(record["made_at"]) + _NOTICE_DURATION
+        return not row.last_login or row.last_login < reported_until
+
+    return {
+        name: recent_records
+        for name, records in serialize_interventions(row).items()
+        if (recent_records := list(filter(is_recent, records[-_MAX_REPORTED_RECORDS:])))
+    }
 
 
 def serialize_tokens(tokens: TokenPair) -> dict[str, str]:

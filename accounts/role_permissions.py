@@ -31,6 +31,22 @@ def make_password_link(*, by_administrator: bool, is_own_account: bool) -> Decis
 
 
 @Rule
+def correct_email(*, by_superuser: bool, is_own_trusted: bool) -> Decision:
+    """Administrators change their own trusted address in the settings, with their password."""
+    if not by_superuser:
+        return Forbidden("only administrators change an e-mail address")
+    return not is_own_trusted or Forbidden("change your own address in the site's settings")
+
+
+@Rule
+def trust_email(*, is_typed_by_staff: bool) -> Decision:
+    """Keeps an administrator from sending a member's reset links to a mailbox of their choice."""
+    return not is_typed_by_staff or Forbidden(
+        "an administrator typed this address, so only the member can confirm it"
+    )
+
+
+@Rule
 def reset_factors(*, by_superuser: bool, is_own_account: bool) -> Decision:
     """Lets superusers remove others' factors. Their own need a confirmed session."""
     if by_superuser and is_own_account:

@@ -38,10 +38,15 @@ class PasswordLink(TypedDict):
     made_at: str
 
 
+class Intervention(PasswordLink):
+    kind: str
+
+
 class SessionResponse(UserResponse):
     token: str
     refresh: str
     password_links: NotRequired[list[PasswordLink]]
+    interventions: NotRequired[list[Intervention]]
 
 
 class AccountResponse(UserResponse):

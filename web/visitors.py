@@ -36,7 +36,7 @@ from hydration.shapes import Json
 from notifications import operations as notifications
 from operations.json_types import Author, User
 from operations.responses import SessionResponse
-from web import password_links
+from web import interventions
 from web.models import Session
 
 SESSION_LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
@@ -136,7 +136,7 @@ def sign_in(request: HttpRequest, response: HttpResponse, login: SessionResponse
     forget_account(response)  # the previous session may have ended without a log-out
     remember_defaults(response, Defaults.of(login["user"]))
     remember_roles(response, login["user"])
-    password_links.remember(response, login)
+    interventions.remember(response, login)
 
 
 def forget_account(response: HttpResponse) -> None:

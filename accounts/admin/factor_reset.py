@@ -22,6 +22,6 @@ class ResetFactors(MemberTask):
             raise Conflict("this account has no second factor")
 
     def perform(self, values: dict[str, Any]) -> HttpResponse:
-        services.reset_factors(user_id=self.member.id)
+        services.reset_factors(user_id=self.member.id, maker=self.actor.username)
         self.log(f"Removed the second factors: {values['reason']}")
         return self.finish(f"@{self.member} now logs in with the password alone.")

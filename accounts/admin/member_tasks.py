@@ -74,7 +74,10 @@ class MemberTask(ABC):
         except Forbidden:
             raise PermissionDenied from None
         except ServiceError as error:
-            return task.render(refusal=capfirst(error.message))
+            if not (form.is_bound and error.fields and error.fields.keys() <= form.fields.keys()):
+                return task.render(refusal=capfirst(error.message))
+            for name, problems in error.fields.items():
+                form.add_error(name, f"This {problems[0]}.")
         return task.render(form=form)
 
     def render(self, **context: Any) -> HttpResponse:

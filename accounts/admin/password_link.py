@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django import forms
 from django.conf import settings
 from django.http import HttpResponse
 
@@ -10,10 +11,20 @@ from accounts.services.auth.password_links import check_link_allowed, make_passw
 from common.errors import Conflict
 
 
+class LinkForm(ReasonForm):
+    is_stolen = forms.BooleanField(
+        label="Somebody else knows the password",
+        required=False,
+        help_text="The old password stops working at once, and no other link is mailed while yours "
+        "is open. If the thief has changed the e-mail address or added a second factor, undo that "
+        "first.",
+    )
+
+
 class MakePasswordLink(MemberTask):
     name = "password_link"
     label = "Make a password link"
-    form_class = ReasonForm
+    form_class = LinkForm
 
     def check(self) -> None:
         check_link_allowed(self.member, maker=self.actor)
@@ -27,7 +38,9 @@ class MakePasswordLink(MemberTask):
 
     def perform(self, values: dict[str, Any]) -> HttpResponse:
         """Shows the link in this response only, so that no cookie or table holds it."""
-        token = make_password_link(user_id=self.member.id, maker=self.actor)
+        token = make_password_link(
+            user_id=self.member.id, maker=self.actor, is_stolen=values["is_stolen"]
+        )
         self.log(f"Made a password link: {values['reason']}")
         url = self.request.build_absolute_uri(f"{settings.SITE_URL}/forgot?link={token}")
         return self.render(link=url)

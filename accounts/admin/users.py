@@ -19,7 +19,7 @@ from django.utils.timezone import localtime
 
 from accounts import permissions, selectors, services
 from accounts.admin.admission import warn_of_withdrawn_invitations
-from accounts.admin.email_correction import correct_email
+from accounts.admin.email_change import ChangeEmail
 from accounts.admin.factor_reset import ResetFactors
 from accounts.admin.leaving import MarkAsLeft, Readmit
 from accounts.admin.member_tasks import MemberTask
@@ -38,7 +38,13 @@ from common.ids import parse_id_unless_username
 from grpc_services.domain.constants import PROFILE_TEXTS
 
 # The buttons on a member's page, in their order.
-TASKS: tuple[type[MemberTask], ...] = (MakePasswordLink, ResetFactors, MarkAsLeft, Readmit)
+TASKS: tuple[type[MemberTask], ...] = (
+    MakePasswordLink,
+    ChangeEmail,
+    ResetFactors,
+    MarkAsLeft,
+    Readmit,
+)
 
 _SUMMARY_FIELDS = ("name", "email_address", "state", "two_step_login", "last_seen")
 _DETAIL_FIELDS = (
@@ -61,7 +67,7 @@ class UserAdmin(LargeTableAdmin):
     search_help_text = (
         "an id, an e-mail address, or the start of a username or of a word in a display name"
     )
-    actions = ("suspend", "restore", "trust_email", correct_email)
+    actions = ("suspend", "restore", "trust_email")
     readonly_fields = (*_SUMMARY_FIELDS, "former_names", *_DETAIL_FIELDS)
 
     @admin.display(description="name")
@@ -211,11 +217,6 @@ class UserAdmin(LargeTableAdmin):
             by_superuser=_is_superuser(request), target_is_staff=target_is_staff
         )
 
-    def has_correct_email_permission(self, request: HttpRequest) -> bool:
-        return permissions.correct_email.allows(
-            by_superuser=_is_superuser(request), is_unconfirmed=True
-        )
-
     def save_model(
         self, request: HttpRequest, obj: User, form: "ModelForm[User]", change: bool
     ) -> None:
@@ -266,7 +267,7 @@ class UserAdmin(LargeTableAdmin):
     @admin.action(description="Trust the e-mail address for a new password", permissions=["change"])
     def trust_email(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
         def trust(*, user_id: int, by_superuser: bool, moderator: str) -> None:
-            services.trust_email(user_id=user_id, by_superuser=by_superuser)
+            services.trust_email(user_id=user_id, by_superuser=by_superuser, maker=moderator)
             self.log_change(request, User(id=user_id), "Trusted the e-mail address.")
 
         self._apply_to_users(

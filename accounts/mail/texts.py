@@ -117,6 +117,17 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "The account @{username} now has another e-mail address.",
         "If you did not change it, write to us: {url}/about/contact",
     ),
+    "changed_by_staff": (
+        "Your address on {site} has changed",
+        "An administrator gave @{username} another e-mail address, and ended its sessions.",
+        "If you did not ask for this, write to us: {url}/about/contact",
+    ),
+    "password_disabled": (
+        "Your password on {site} no longer works",
+        "An administrator disabled the password of @{username}, because somebody else may know it, "
+        "and ended the account's sessions. They have a link with which you choose a new one.",
+        "If you did not ask for this, write to us: {url}/about/contact",
+    ),
     "password_changed": (
         "Your password on {site} has changed",
         "The account @{username} has a new password, and its devices and apps were logged out.",

@@ -19,4 +19,4 @@ from accounts.models.site_pages import SitePage
 from accounts.models.site_profile import SiteImage, SiteProfile
 from accounts.models.tweet_counts import MAX_KEY_LENGTH, TweetCount
 from accounts.models.user_queries import UserQuerySet
-from accounts.models.users import NOT_SHARING, EmailNotice, EmailState, User
+from accounts.models.users import NOT_SHARING, EmailNotice, EmailState, Intervention, User

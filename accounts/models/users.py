@@ -50,6 +50,13 @@ class EmailNotice(models.TextChoices):
     CORRECTED = "corrected"
 
 
+class Intervention(models.TextChoices):
+    CHANGED_EMAIL = "changed_email"
+    TRUSTED_EMAIL = "trusted_email"
+    REMOVED_FACTORS = "removed_factors"
+    DISABLED_PASSWORD = "disabled_password"  # noqa: S105 the name of an action
+
+
 class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type: ignore[misc]
     def is_taken(self, username: str) -> bool:
         """Returns whether an account has or had this username."""
@@ -167,6 +174,9 @@ class User(AbstractBaseUser, PermissionsMixin):
     num_wrong_codes = models.IntegerField(default=0, db_default=0)
     # the password links that administrators made, oldest first: a list of `{"maker", "made_at"}`
     password_links = models.JSONField(null=True, blank=True)
+    # What else staff did to the account's access, oldest first: a list of `{"kind", "maker",
+    # "made_at", "epoch"}`. The kind is an `Intervention`.
+    interventions = models.JSONField(null=True, blank=True)
     # may sign in to the admin
     is_staff = models.BooleanField(default=False)
 
@@ -269,6 +279,11 @@ class User(AbstractBaseUser, PermissionsMixin):
         """Adds the epoch to Django's hash, so that ending all sessions also ends admin sessions."""
         text = f"{self.session_epoch} {self.password}"
         return salted_hmac("accounts.User", text, algorithm="sha256").hexdigest()
+
+    def list_interventions(self) -> list[dict[str, str]]:
+        """Returns the records as the account's owner sees them."""
+        names = ("kind", "maker", "made_at")
+        return [{name: record[name] for name in names} for record in self.interventions or ()]
 
     @property
     def is_remote(self) -> bool:

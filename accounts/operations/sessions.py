@@ -4,7 +4,7 @@ from accounts import selectors, serializers, services
 from accounts.auth import tokens
 from accounts.examples import ACCOUNT, TOKENS
 from accounts.operations.shared import serialize_session, session_of
-from accounts.presentation import serialize_login, serialize_tokens
+from accounts.presentation import serialize_interventions, serialize_login, serialize_tokens
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
 from common.ids import require_id
 from hydration.shapes import Json
@@ -264,9 +264,9 @@ def list_sessions(caller: SignedIn, cursor: str | None = None, limit: int = DEFA
 
 @operation("GET", internal=True)
 def list_password_links(caller: SignedIn) -> Json:
-    """Returns who has made a password link for the caller, and when. The newest come first."""
-    links = selectors.get_account(caller.viewer_id).password_links or []
-    return {"password_links": links[::-1][:DEFAULT_LIMIT]}
+    """Returns the caller's password links and other interventions. The newest come first."""
+    lists = serialize_interventions(selectors.get_account(caller.viewer_id))
+    return {name: records[::-1][:DEFAULT_LIMIT] for name, records in lists.items()}
 
 
 @operation("DELETE /users/me/sessions/{session_id}", tag="sessions")

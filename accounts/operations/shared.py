@@ -6,8 +6,8 @@ from typing import Any, Unpack
 from accounts import selectors, serializers
 from accounts.presentation import (
     serialize_account,
-    serialize_password_links,
     serialize_person,
+    serialize_recent_interventions,
     serialize_tokens,
 )
 from accounts.services.auth.pending_logins import NextStep
@@ -76,7 +76,7 @@ def session_of(caller: SignedIn) -> CurrentSession:
 
 def serialize_session(session: Session) -> Json:
     data = {"user": serialize_account(session.user), **serialize_tokens(session.tokens)}
-    return data | serialize_password_links(session.user)
+    return data | serialize_recent_interventions(session.user)
 
 
 def serialize_outcome(outcome: Session | str | NextStep) -> Json:

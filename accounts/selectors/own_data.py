@@ -64,6 +64,7 @@ def _serialize_profile(user: User) -> Row:
         **({"identity": identity} if identity else {}),
         "last_seen_on": user.last_login and user.last_login.date().isoformat(),
         "password_links": user.password_links or [],
+        "interventions": user.list_interventions(),
         "former_usernames": FormerUsername.list_held_by(user.id),
         "fields": [{"name": name, "value": value} for name, value in custom_fields],
         **{name: image and serialize_attachment(image) for name, image in images.items()},

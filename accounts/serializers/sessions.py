@@ -6,7 +6,7 @@ from django.conf import settings
 from django.core.validators import EmailValidator
 from rest_framework import serializers
 
-from accounts.models import MAX_REASON_LENGTH, EmailNotice, EmailState, Method
+from accounts.models import MAX_REASON_LENGTH, EmailNotice, EmailState, Intervention, Method
 from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
 from common.http.serializers import (
@@ -184,10 +184,17 @@ class PasswordLinkSerializer(serializers.Serializer[Any]):
     made_at = serializers.DateTimeField()
 
 
+class InterventionSerializer(PasswordLinkSerializer):
+    kind = serializers.CharField(help_text=f"one of {', '.join(Intervention.values)}")
+
+
 class SessionAnswer(TokensAnswer):
     user = UserSerializer()
     password_links = PasswordLinkSerializer(
         many=True, required=False, help_text="only after an administrator has made such a link"
+    )
+    interventions = InterventionSerializer(
+        many=True, required=False, help_text="only after staff have changed the account's access"
     )
 
 

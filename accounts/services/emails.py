@@ -9,7 +9,7 @@ from django.db import IntegrityError
 
 from accounts import permissions, selectors
 from accounts.mail import texts
-from accounts.models import EmailNotice, EmailState, QueuedMail, User
+from accounts.models import EmailNotice, EmailState, Intervention, QueuedMail, User
 from accounts.services.admission import check_domain
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.auth.sessions import (
@@ -19,6 +19,7 @@ from accounts.services.auth.sessions import (
     lock_session_owner,
     start_session,
 )
+from accounts.services.interventions import record_intervention
 from accounts.services.mailing import check_mail_rate, queue_mail, warn_owner
 from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, violates_constraint
@@ -108,37 +109,49 @@ def confirm_email(current: CurrentSession, *, link: str) -> Session:
         return start_session(user, successor_of=login)
 
 
-def trust_email(*, user_id: int, by_superuser: bool) -> None:
+def trust_email(*, user_id: int, by_superuser: bool, maker: str) -> None:
     """Lets staff vouch for an unconfirmed address, so that its owner can reset the password."""
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
         if user is None or user.email_state != EmailState.UNCONFIRMED:
             raise Conflict("has no unconfirmed e-mail address")
         permissions.manage.check(by_superuser=by_superuser, target_is_staff=user.has_privileges)
+        permissions.trust_email.check(is_typed_by_staff=_was_corrected(user))
         User.objects.filter(id=user_id).update(email_state=EmailState.ASSUMED)
+        record_intervention(user, Intervention.TRUSTED_EMAIL, maker=maker)
 
 
-def check_correctable(user: User, *, by_superuser: bool) -> None:
-    permissions.correct_email.check(
-        by_superuser=by_superuser, is_unconfirmed=not (user.is_remote or user.has_trusted_email)
+def _was_corrected(user: User) -> bool:
+    """Only registration and a correction make an address unconfirmed, so any correction counts."""
+    return user.email_notice == EmailNotice.CORRECTED or any(
+        record["kind"] == Intervention.CHANGED_EMAIL for record in user.interventions or ()
     )
 
 
-def correct_email(*, user_id: int, email: str, by_superuser: bool) -> None:
-    """Lets an administrator replace an unconfirmed address. The new one is unconfirmed, too.
+def check_correctable(user: User, *, maker: User) -> None:
+    permissions.correct_email.check(
+        by_superuser=maker.is_superuser,
+        is_own_trusted=user.id == maker.id and user.has_trusted_email,
+    )
+
+
+def correct_email(*, user_id: int, email: str, maker: User) -> None:
+    """Lets an administrator replace an address. The new one is unconfirmed.
 
     It ends all sessions, because that invalidates the password reset links in the wrong mailbox.
     """
     check_domain(email)
     with atomic("accounts"):
-        user = User.objects.lock(user_id).get(user_id)
+        user = User.objects.local().lock(user_id).get(user_id)
         if user is None:
             raise no_such("user")
-        check_correctable(user, by_superuser=by_superuser)
+        check_correctable(user, maker=maker)
         if email.lower() == user.email.lower():
             raise Invalid.of_field("email", "is the present address")
 
-        QueuedMail.objects.filter(user_id=user_id).delete()
+        if not user.has_trusted_email:  # a trusted mailbox still gets its waiting warnings
+            QueuedMail.objects.filter(user_id=user_id).delete()
+        warn_owner("changed_by_staff", user)
         user.email, user.new_email = email, ""
         user.email_state, user.email_notice = EmailState.UNCONFIRMED, EmailNotice.CORRECTED
         try:
@@ -147,6 +160,7 @@ def correct_email(*, user_id: int, email: str, by_superuser: bool) -> None:
             if not violates_constraint(error, "accounts_user_email_unique"):
                 raise
             raise Conflict.of_field("email", "is taken by another account") from None
+        record_intervention(user, Intervention.CHANGED_EMAIL, maker=maker.username)
         _queue("registered", user, email)
 
 

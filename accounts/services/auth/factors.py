@@ -11,7 +11,7 @@ from django.utils import timezone
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts import permissions, selectors
-from accounts.models import Login, Passkey, RecoveryCode, Step, User
+from accounts.models import Intervention, Login, Passkey, RecoveryCode, Step, User
 from accounts.services.auth.factor_checks import normalize_code
 from accounts.services.auth.pending_logins import begin_step, finish_step
 from accounts.services.auth.recovery_codes import replace_codes
@@ -22,6 +22,7 @@ from accounts.services.auth.sessions import (
     lock_session_owner,
     start_session,
 )
+from accounts.services.interventions import record_intervention
 from accounts.services.mailing import warn_owner
 from accounts.services.roles import require_other_administrator
 from common.database.transactions import atomic, lock, with_new_id
@@ -149,14 +150,16 @@ def replace_recovery_codes(current: CurrentSession) -> list[str]:
         return replace_codes(user.id)
 
 
-def reset_factors(*, user_id: int) -> None:
-    """Removes all factors and ends all sessions, on behalf of a superuser or the operator."""
+def reset_factors(*, user_id: int, maker: str | None = None) -> None:
+    """Removes all factors and ends all sessions, for the administrator `maker` or the operator."""
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
         if user is None or not (user.two_factor or any(selectors.get_factors(user))):
             raise Conflict("this account has no second factor")
         _remove_all(user, mail="factors_reset")
         end_all_sessions(user)
+        if maker:
+            record_intervention(user, Intervention.REMOVED_FACTORS, maker=maker)
 
 
 def enrol_staff(*, user_id: int) -> AuthenticatorKey:

@@ -1,18 +1,21 @@
 """Links with which an administrator lets a member choose a new password, without any mail."""
 
+import secrets
+
 from django.core import signing
 from django.utils import timezone
 
-from accounts import permissions, selectors
+from accounts import passwords, permissions, selectors
 from accounts.mail import texts
-from accounts.models import User
+from accounts.models import Intervention, User
 from accounts.selectors.roles import select_administrators
 from accounts.services.auth.revocations import end_all_sessions
+from accounts.services.interventions import record_intervention
 from accounts.services.mailing import warn_owner
 from common.database.transactions import atomic
 from common.errors import Conflict, no_such
 from common.limits.periods import PASSWORD_LINK_LIFETIME
-from common.times import format_time
+from common.times import format_time, parse_time
 
 _SALT = "accounts.password_links"
 
@@ -29,8 +32,13 @@ def check_link_allowed(user: User, *, maker: User) -> None:
         raise Conflict("this account logs in only by single sign-on, so it has no password")
 
 
-def make_password_link(*, user_id: int, maker: User) -> str:
-    """Ends the member's sessions, which also voids earlier links. Returns the link's token."""
+def make_password_link(*, user_id: int, maker: User, is_stolen: bool = False) -> str:
+    """Ends the member's sessions, which also voids earlier links. Returns the link's token.
+
+    `is_stolen` replaces the password with one that nobody knows. An unusable password would instead
+    make the account look like one of single sign-on.
+    """
+    unknown_password = passwords.encode(secrets.token_urlsafe(16)) if is_stolen else ""
     with atomic("accounts"):
         user: User | None = User.objects.local().lock(user_id).get(user_id)
         if user is None:
@@ -38,9 +46,23 @@ def make_password_link(*, user_id: int, maker: User) -> str:
         check_link_allowed(user, maker=maker)
         record = {"maker": maker.username, "made_at": format_time(timezone.now())}
         user.password_links = [*(user.password_links or ()), record]
-        end_all_sessions(user, "password_links")
-        warn_owner("password_link", user)
+        if is_stolen:
+            user.password, user.new_email = unknown_password, ""
+        end_all_sessions(user, "password_links", "password", "new_email")
+        if is_stolen:
+            record_intervention(user, Intervention.DISABLED_PASSWORD, maker=maker.username)
+        warn_owner("password_disabled" if is_stolen else "password_link", user)
     return signing.dumps([user.id, user.session_epoch, maker.id], salt=_SALT)
+
+
+def has_exclusive_link(user: User) -> bool:
+    """Returns whether a link for a stolen account is open. A mailed link would then void it."""
+    return any(
+        record["kind"] == Intervention.DISABLED_PASSWORD
+        and record["epoch"] == user.session_epoch
+        and parse_time(record["made_at"]) > timezone.now() - PASSWORD_LINK_LIFETIME
+        for record in user.interventions or ()
+    )
 
 
 def find_password_link_owner(link: str) -> User | None:

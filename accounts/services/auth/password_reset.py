@@ -5,6 +5,7 @@ has an account. The relay mails the links later. Pending mails therefore survive
 requests never wait for the mail server.
 """
 
+from django.conf import settings
 from django.core import signing
 from django.utils import timezone
 
@@ -14,7 +15,7 @@ from accounts.mail.delivery import Outcome
 from accounts.models import EmailState, Method, ResetRequest, User
 from accounts.selectors.unused import is_unused
 from accounts.services.auth.factor_checks import Proof, check_second_step
-from accounts.services.auth.password_links import find_password_link_owner
+from accounts.services.auth.password_links import find_password_link_owner, has_exclusive_link
 from accounts.services.auth.sessions import Session, set_password, start_session
 from accounts.services.mailing import send_due
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
@@ -99,6 +100,7 @@ def _may_reset(user: User) -> bool:
     return selectors.may_use_password(user) and permissions.reset_password.allows(
         has_trusted_email=user.has_trusted_email,
         is_unused=user.email_state == EmailState.UNCONFIRMED and is_unused(user),
+        is_members_only=settings.MEMBERS_ONLY,
     )
 
 
@@ -110,6 +112,8 @@ def _mail(request: ResetRequest) -> Outcome:
     """
     user = User.objects.local().with_email(request.email).first()
     if user is None or user.has_left or (user.has_trusted_email and not user.is_active):
+        return Outcome.DONE
+    if has_exclusive_link(user):  # the mailbox may be the thief's
         return Outcome.DONE
     if user.is_active and _may_reset(user):
         kind = "reset" if user.has_trusted_email else "first_reset"

@@ -39,6 +39,8 @@ GET     /admin/accounts/user/                               302     302    302  
 POST    /admin/accounts/user/                               302     302    302    302        200
 GET     /admin/accounts/user/add/                           302     302    302    302        403
 POST    /admin/accounts/user/add/                           302     302    302    302        403
+GET     /admin/accounts/user/<object_id>/change_email/      302     302    302    302        200
+POST    /admin/accounts/user/<object_id>/change_email/      302     302    302    302        200
 GET     /admin/accounts/user/<object_id>/password_link/     302     302    302    302        200
 POST    /admin/accounts/user/<object_id>/password_link/     302     302    302    302        200
 GET     /admin/accounts/user/<object_id>/reset_factors/     302     302    302    302        200

@@ -6,9 +6,10 @@ accounts.register            registration=open                        allowed
 accounts.register            registration=approval                    allowed
 accounts.register            registration=closed                      forbidden
 accounts.register            registration=closed is_invited=yes       allowed
-accounts.reset_password      has_trusted_email=yes is_unused=no       allowed
-accounts.reset_password      has_trusted_email=no is_unused=yes       allowed
-accounts.reset_password      has_trusted_email=no is_unused=no        forbidden
+accounts.reset_password      has_trusted_email=yes is_unused=no is_members_only=yes  allowed
+accounts.reset_password      has_trusted_email=no is_unused=yes is_members_only=no   allowed
+accounts.reset_password      has_trusted_email=no is_unused=yes is_members_only=yes  forbidden
+accounts.reset_password      has_trusted_email=no is_unused=no is_members_only=no    forbidden
 accounts.count_waiting       is_staff=yes                             allowed
 accounts.count_waiting       is_staff=no                              forbidden
 accounts.notify_everybody    is_moderator=yes is_author=yes           allowed
@@ -53,9 +54,11 @@ accounts.edit_profile        account=active by_staff=yes              allowed
 accounts.edit_profile        account=suspended by_staff=no            not_authenticated
 accounts.edit_profile        account=suspended by_staff=yes           allowed
 accounts.edit_profile        account=none by_staff=yes                not_authenticated
-accounts.correct_email       by_superuser=yes is_unconfirmed=yes      allowed
-accounts.correct_email       by_superuser=yes is_unconfirmed=no       forbidden
-accounts.correct_email       by_superuser=no is_unconfirmed=yes       forbidden
+accounts.correct_email       by_superuser=yes is_own_trusted=no       allowed
+accounts.correct_email       by_superuser=yes is_own_trusted=yes      forbidden
+accounts.correct_email       by_superuser=no is_own_trusted=no        forbidden
+accounts.trust_email         is_typed_by_staff=no                     allowed
+accounts.trust_email         is_typed_by_staff=yes                    forbidden
 accounts.promote             needs_factor=yes has_factor=no is_linked=no   conflict
 accounts.promote             needs_factor=yes has_factor=yes is_linked=no  allowed
 accounts.promote             needs_factor=yes has_factor=no is_linked=yes  allowed

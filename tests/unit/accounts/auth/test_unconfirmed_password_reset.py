@@ -48,6 +48,19 @@ def test_an_unused_account_gets_a_link_that_also_confirms_the_address(api, dora,
     assert User.objects.get(id=dora.id).email_state == "confirmed"
 
 
+@pytest.mark.in_process  # reads the mails of this process
+def test_on_a_members_only_site_even_an_unused_account_gets_no_link(api, dora, settings):
+    ask(api)
+    earlier = read_link()
+    settings.MEMBERS_ONLY = True
+
+    text = ask(api)
+
+    assert "/forgot?link=" not in text
+    assert "/release?link=" in text
+    assert choose(api, earlier).status_code == 422
+
+
 @pytest.mark.parametrize("use", USES)
 @pytest.mark.in_process  # reads the mails of this process
 def test_a_used_account_is_sent_to_a_moderator_and_its_earlier_link_ends(

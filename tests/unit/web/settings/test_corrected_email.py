@@ -1,4 +1,4 @@
-"""An administrator corrects an e-mail address that was never confirmed."""
+"""An administrator changes a member's e-mail address."""
 
 import pytest
 from django.test import Client
@@ -20,9 +20,8 @@ def dora(db):
 
 
 def correct(client, user, **changes):
-    form = {"action": "correct_email", "_selected_action": user.id}
-    form |= {"email": CORRECT, "reason": "She asked at the meeting"}
-    page = client.post(USERS, form | changes, follow=True)
+    form = {"email": CORRECT, "reason": "She asked at the meeting"}
+    page = client.post(f"{USERS}{user.id}/change_email/", form | changes, follow=True)
     user.refresh_from_db()
     return page.text
 
@@ -48,12 +47,22 @@ def test_home_tells_the_member_on_a_site_without_mail(superuser, dora, visit, se
     client.post("/settings/email/pending", {"dismiss": ""})
 
     assert "e-mail address" not in client.get("/home").text
-    assert "e-mail address" not in visit(dora).get("/home").text
+    assert NOTICE not in visit(dora).get("/home").text
 
 
-def test_trusting_the_address_keeps_the_notice_and_confirming_ends_it(superuser, dora, visit):
+def test_the_address_cannot_be_trusted_even_after_its_notice_is_dismissed(superuser, dora, visit):
     correct(superuser, dora)
-    superuser.post(USERS, {"action": "trust_email", "_selected_action": dora.id})
+    visit(dora).post("/settings/email/pending", {"dismiss": ""})
+
+    form = {"action": "trust_email", "_selected_action": dora.id}
+    page = superuser.post(USERS, form, follow=True).text
+
+    assert "only the member can confirm it" in page
+    assert not User.objects.get(id=dora.id).has_trusted_email
+
+
+def test_confirming_the_address_ends_the_notice(superuser, dora, visit):
+    correct(superuser, dora)
     client = visit(dora)
     assert NOTICE in client.get("/home").text
 
@@ -87,16 +96,28 @@ def test_bad_input_changes_nothing(superuser, dora, alice, changes, problem):
 
 
 @pytest.mark.parametrize("state", ["confirmed", "assumed"])
-def test_a_trusted_address_cannot_be_corrected(superuser, dora, state):
+def test_a_trusted_address_is_told_and_keeps_its_waiting_warnings(superuser, dora, state):
     User.objects.filter(id=dora.id).update(email_state=state)
+    QueuedMail.objects.create(kind="password_link", email=MISTYPED, user_id=dora.id)
 
-    assert "Nothing changed" in correct(superuser, dora)
-    assert dora.email == MISTYPED
+    correct(superuser, dora)
+
+    assert (dora.email, dora.email_state) == (CORRECT, "unconfirmed")
+    mails = QueuedMail.objects.filter(email=MISTYPED).order_by("id")
+    assert [mail.kind for mail in mails] == ["password_link", "changed_by_staff"]
+
+
+def test_administrators_change_their_own_trusted_address_only_in_the_settings(superuser):
+    administrator = User.objects.get(is_superuser=True)
+
+    correct(superuser, administrator)
+
+    assert administrator.email != CORRECT
 
 
 def test_a_moderator_cannot_correct_an_address(dora):
     client = Client()
     client.force_login(make_moderator("mona"))
 
-    assert "Correct the e-mail address" not in correct(client, dora)
+    assert "Change the e-mail address" not in correct(client, dora)
     assert dora.email == MISTYPED

@@ -1,4 +1,4 @@
-"""Carries the notice about password links from the log-in to Home, which then needs no query."""
+"""Carries the notices about what staff did from the log-in to Home, which then needs no query."""
 
 from datetime import timedelta
 
@@ -12,8 +12,9 @@ _COOKIE_LIFETIME = timedelta(days=30)
 
 
 def remember(response: HttpResponse, login: SessionResponse) -> None:
-    if links := login.get("password_links"):
-        value = signing.dumps(links, salt=f"{COOKIE} {login['user']['id']}")
+    if records := [*login.get("password_links", ()), *login.get("interventions", ())]:
+        records.sort(key=lambda record: record["made_at"])
+        value = signing.dumps(records, salt=f"{COOKIE} {login['user']['id']}")
         response.set_cookie(COOKIE, value, max_age=_COOKIE_LIFETIME, httponly=True, samesite="Lax")
 
 

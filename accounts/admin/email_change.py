@@ -1,0 +1,41 @@
+"""The page on which an administrator replaces a mistyped or stolen e-mail address."""
+
+from typing import Any
+
+from django import forms
+from django.http import HttpResponse
+from rest_framework.exceptions import ValidationError
+
+from accounts.admin.member_tasks import MemberTask, ReasonForm
+from accounts.serializers.sessions import EmailField
+from accounts.services import emails
+
+
+class EmailForm(ReasonForm):
+    email = forms.EmailField(
+        label="New address", max_length=254, widget=forms.EmailInput({"size": 30})
+    )
+    field_order = ("email", "reason")
+
+    def clean_email(self) -> str:
+        try:
+            return EmailField().to_internal_value(self.cleaned_data["email"])
+        except ValidationError:
+            raise forms.ValidationError("This is not an e-mail address.") from None
+
+
+class ChangeEmail(MemberTask):
+    name = "change_email"
+    label = "Change the e-mail address"
+    form_class = EmailForm
+
+    def check(self) -> None:
+        emails.check_correctable(self.member, maker=self.actor)
+
+    def perform(self, values: dict[str, Any]) -> HttpResponse:
+        """The history gets no address, because it outlives the account."""
+        emails.correct_email(user_id=self.member.id, email=values["email"], maker=self.actor)
+        self.log(f"Changed the e-mail address: {values['reason']}")
+        return self.finish(
+            f"@{self.member} now has the address {values['email']}, and is logged out."
+        )

@@ -1,0 +1,13 @@
+"""Records what staff do that could let somebody into an account. Only deleting it erases that."""
+
+from django.utils import timezone
+
+from accounts.models import Intervention, User
+from common.times import format_time
+
+
+def record_intervention(user: User, kind: Intervention, *, maker: str) -> None:
+    """Call it while the user's row is locked, after any change of the session epoch."""
+    record = {"kind": str(kind), "maker": maker, "made_at": format_time(timezone.now())}
+    user.interventions = [*(user.interventions or ()), record | {"epoch": user.session_epoch}]
+    user.save(update_fields=["interventions"])
