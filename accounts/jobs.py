@@ -22,6 +22,7 @@ def list_jobs() -> Jobs:
             "accounts.services.counters.prune_tweet_counts",
             "accounts.services.auth.sessions.prune_admin_sessions",
             "accounts.services.registration.prune_applications",
+            "accounts.services.former_emails.prune_former_emails",
             "accounts.services.mailing.prune_mails",
             "accounts.services.mailing.prune_dropped_mails",
             "accounts.services.auth.apps.prune_apps",

@@ -65,6 +65,18 @@ def reset_password(*, has_trusted_email: bool, is_unused: bool, is_members_only:
 
 
 @Rule
+def reclaim_account(*, had_old_factor: bool, may_use_password: bool) -> Decision:
+    """Lets a former mailbox undo a change of address, unless more than a password vouched."""
+    return may_use_password and not had_old_factor
+
+
+@Rule
+def use_former_email(account: Account) -> Decision:
+    is_member = account.is_active and not account.has_left
+    return is_member or Forbidden("this account is suspended or has left; ask an administrator")
+
+
+@Rule
 def get_access(account: Account) -> Decision:
     """Refuses every session, app and appeal to somebody who has left."""
     return not account.has_left or Unauthenticated("this account has left the site")

@@ -32,12 +32,13 @@ from messaging.events import (
     TweetUnliked,
     TweetUnreposted,
     UserDeleted,
+    UserReclaimed,
     UserRestored,
 )
 from messaging.worker import Handler, Worker
 from tweets import services
 from tweets.counting import CountedEvent, increments_of
-from tweets.services.auto_deletion import restart_grace_periods
+from tweets.services.auto_deletion import remove_rule_from_before, restart_grace_periods
 
 # Handling one queue message deletes at most this many batches of a deleted account's or tweet's
 # rows. A follow-up message at the end of the queue continues the work, so other events never wait
@@ -112,6 +113,11 @@ def store_previews(events: Sequence[LinkPreviewed]) -> None:
 
 def delay_auto_deletion(events: Sequence[UserRestored]) -> None:
     restart_grace_periods(user_id__in=[event.id for event in events])
+
+
+def stop_auto_deletion(events: Sequence[UserReclaimed]) -> None:
+    for event in events:
+        remove_rule_from_before(event.at, user_id=event.id)
 
 
 def drop_quotes(events: Sequence[QuoteAttached | QuoteDetached]) -> None:
@@ -216,6 +222,7 @@ HANDLERS: dict[str, Handler] = {
     "tweet.reposted": check_reposted,
     "tweet.unreposted": drop_reposted,
     "user.deleted": remove_users,
+    "user.reclaimed": stop_auto_deletion,
     "user.restored": delay_auto_deletion,
     "tweet.images_changed": check_images,
     "media.changed": refresh_media,

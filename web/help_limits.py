@@ -33,6 +33,7 @@ LIMITS: dict[str, int | timedelta] = {
     "push_devices": counts.MAX_SUBSCRIPTIONS,
     "push_length": counts.MAX_PUSH_BODY_LENGTH,
     "recipients": MAX_RECIPIENTS,
+    "former_email_retention": periods.FORMER_EMAIL_RETENTION,
     "recovery_codes": counts.NUM_RECOVERY_CODES,
     "remote_post_retention": periods.REMOTE_POST_RETENTION,
     "renaming_pause": periods.RENAMING_PAUSE,

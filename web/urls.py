@@ -162,6 +162,7 @@ FORMS = {
     "oauth/authorize": apps.authorize,
     "oauth/authorize/": apps.authorize,
     "forgot": sessions.forgot,
+    "reclaim": emails.reclaim,
     "release": emails.release,
     "unsubscribe": unread_mail.unsubscribe,
     "settings/email": emails.email,

@@ -29,6 +29,7 @@ from accounts.admin.user_form import CUSTOM_FIELD_ROWS, UserForm
 from accounts.mail import texts
 from accounts.models import Follow, FormerUsername, Invitation, User, UserQuerySet
 from accounts.profiles import load_fields
+from accounts.selectors.former_emails import select_former_emails
 from accounts.selectors.invitations import is_open
 from accounts.selectors.roles import format_role, with_roles
 from accounts.services import renaming, roles
@@ -46,7 +47,14 @@ TASKS: tuple[type[MemberTask], ...] = (
     Readmit,
 )
 
-_SUMMARY_FIELDS = ("name", "email_address", "state", "two_step_login", "last_seen")
+_SUMMARY_FIELDS = (
+    "name",
+    "email_address",
+    "former_addresses",
+    "state",
+    "two_step_login",
+    "last_seen",
+)
 _DETAIL_FIELDS = (
     *("id", "email_state", "posts", "followers", "following"),
     *("joined", "invitation", "suspended_at"),
@@ -93,6 +101,14 @@ class UserAdmin(LargeTableAdmin):
     @admin.display(description="e-mail address")
     def email_address(self, user: User) -> str:
         return "" if user.is_remote else user.email
+
+    @admin.display(description="former e-mail addresses")
+    def former_addresses(self, user: User) -> str:
+        rows = select_former_emails().filter(user_id=user.id)
+        return (
+            "\n".join(f"{row.email}, until {format_admin_time(row.replaced_at)}" for row in rows)
+            or "-"
+        )
 
     @admin.display
     def state(self, user: User) -> str:
@@ -191,7 +207,10 @@ class UserAdmin(LargeTableAdmin):
         if "@" in term[1:]:
             remote_people = queryset.with_handles([term.removeprefix("@")])
             is_remote = settings.FEDERATES and remote_people.exists()
-            return remote_people if is_remote else queryset.with_email(term), False
+            if is_remote:
+                return remote_people, False
+            former_ids = list(select_former_emails(term).values_list("user_id", flat=True))
+            return queryset.with_email(term) | queryset.filter(id__in=former_ids), False
         if not term:
             return queryset, False
         name = term.removeprefix("@")

@@ -14,6 +14,7 @@ from common.errors import Invalid
 # The purposes of mailed links. Each is the salt of its signature, so a link serves only one.
 CONFIRMING = "accounts.mails"  # such a link also releases an unconfirmed address
 LINKING = "accounts.linking"
+_RECLAIMING = "accounts.reclaiming"  # such a link expires with its row
 LINK_LIFETIMES = {CONFIRMING: timedelta(days=3), LINKING: timedelta(hours=1)}
 
 _CONFIRM_TEXT = """\
@@ -116,6 +117,19 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "Your address on {site} has changed",
         "The account @{username} now has another e-mail address.",
         "If you did not change it, write to us: {url}/about/contact",
+    ),
+    "reclaimable": (
+        "Your address on {site} has changed",
+        "The account @{username} now has another e-mail address.",
+        "This was not me: take the account back within 14 days of the change:",
+        "{url}/reclaim?link={link}",
+        "If you changed it yourself, delete this e-mail, because its link opens your account.",
+    ),
+    "reclaimed": (
+        "Your address on {site} was changed back",
+        "The owner of an earlier address of @{username} has taken the account back, and has chosen "
+        "a new password.",
+        "If it is your account, write to us: {url}/about/contact",
     ),
     "changed_by_staff": (
         "Your address on {site} has changed",
@@ -287,6 +301,18 @@ def read_link(link: str, purpose: str = CONFIRMING) -> tuple[int, str]:
     except signing.BadSignature:
         raise outdated_link_error() from None
     return user_id, email_fingerprint
+
+
+def make_reclaim_link(former_email_id: int) -> str:
+    return signing.dumps(former_email_id, salt=_RECLAIMING)
+
+
+def read_reclaim_link(link: str) -> int:
+    """Returns the id of a `FormerEmail`. Raises `Invalid`."""
+    try:
+        return int(signing.loads(link, salt=_RECLAIMING))
+    except signing.BadSignature:
+        raise outdated_link_error() from None
 
 
 def fingerprint(email: str) -> str:

@@ -5,6 +5,7 @@ from accounts.models.apps import App, AppCode, Grant
 from accounts.models.broadcasts import Broadcast, BroadcastTurn
 from accounts.models.domain_blocks import DomainBlock, DomainChange, PersonDomain
 from accounts.models.factors import MAX_PASSKEY_NAME_LENGTH, Passkey, RecoveryCode
+from accounts.models.former_emails import FormerEmail
 from accounts.models.former_usernames import FormerUsername
 from accounts.models.identities import Identity
 from accounts.models.logins import FACTOR_METHODS, Login, Method, PendingLogin, Step

@@ -14,6 +14,8 @@ class Identity(models.Model):
     issuer = models.TextField()
     # the provider's permanent id of the person
     subject = models.TextField()
+    # when an existing account was linked; null if it began with the identity, or before 0.7.0
+    linked_at = models.DateTimeField(null=True)
     # when the provider last vouched for the person
     logged_in_at = models.DateTimeField(default=timezone.now)
     # true from when we ended the sessions and took back the role, until the next log-in

@@ -4,7 +4,8 @@ from accounts import selectors, serializers, services
 from accounts.examples import ACCOUNT, TOKENS
 from accounts.operations.shared import serialize_session, session_of
 from accounts.presentation import serialize_email
-from accounts.services import emails
+from accounts.serializers.sessions import ReclaimBody
+from accounts.services import emails, reclaiming
 from hydration.shapes import Json
 from operations import responses
 from operations.declaring import NoToken, SignedIn, operation
@@ -114,3 +115,9 @@ def release_email(caller: NoToken, link: str) -> None:
     link.
     """
     services.release_email(link=link)
+
+
+@operation("POST", internal=True, rate="login", body=ReclaimBody)
+def reclaim_account(caller: NoToken, link: str, new_password: str) -> None:
+    """Undoes a change of address, by the link that the former address got."""
+    reclaiming.reclaim_account(link=link, new_password=new_password)

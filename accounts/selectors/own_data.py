@@ -34,6 +34,7 @@ from accounts.models import (
     User,
 )
 from accounts.selectors.auth.apps import select_grants
+from accounts.selectors.former_emails import select_former_emails
 from common.database.index_order import oldest_of
 from common.ids import created_at
 from grpc_services.clients import media
@@ -53,6 +54,7 @@ def _serialize_profile(user: User) -> Row:
     images = {name: media.load_one(getattr(user, name)) for name in ("avatar", "header")}
     custom_fields = orjson.loads(user.fields or "[]")
     identity = Identity.objects.filter(user_id=user.id).values("issuer", "subject").first()
+    former_emails = select_former_emails().filter(user_id=user.id)
     move = Move.objects.filter(user_id=user.id)
     return {
         "id": str(user.id),
@@ -65,6 +67,7 @@ def _serialize_profile(user: User) -> Row:
         "last_seen_on": user.last_login and user.last_login.date().isoformat(),
         "password_links": user.password_links or [],
         "interventions": user.list_interventions(),
+        "former_emails": list(former_emails.values("email", "replaced_at")),
         "former_usernames": FormerUsername.list_held_by(user.id),
         "fields": [{"name": name, "value": value} for name, value in custom_fields],
         **{name: image and serialize_attachment(image) for name, image in images.items()},

@@ -159,6 +159,10 @@ class LinkBody(StrictSerializer):
     link = TextField(help_text="the value of `link` in the mailed address")
 
 
+class ReclaimBody(LinkBody):
+    new_password = NewPasswordField()
+
+
 class UsernameBody(StrictSerializer):
     username = UsernameField(max_length=MAX_LENGTH)
     password = OwnPasswordField()

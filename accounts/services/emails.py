@@ -19,6 +19,7 @@ from accounts.services.auth.sessions import (
     lock_session_owner,
     start_session,
 )
+from accounts.services.former_emails import keep_replaced_by_owner, keep_replaced_by_staff
 from accounts.services.interventions import record_intervention
 from accounts.services.mailing import check_mail_rate, queue_mail, warn_owner
 from accounts.usernames import placeholder_email
@@ -89,7 +90,7 @@ def confirm_email(current: CurrentSession, *, link: str) -> Session:
         # that has not confirmed it.
         other_account = User.objects.with_email(new_email).first()
         if other_account is not None:
-            _release(other_account)
+            release_unconfirmed(other_account)
 
     with atomic("accounts"):
         user = lock_session_owner(current)
@@ -151,6 +152,7 @@ def correct_email(*, user_id: int, email: str, maker: User) -> None:
 
         if not user.has_trusted_email:  # a trusted mailbox still gets its waiting warnings
             QueuedMail.objects.filter(user_id=user_id).delete()
+        keep_replaced_by_staff(user)
         warn_owner("changed_by_staff", user)
         user.email, user.new_email = email, ""
         user.email_state, user.email_notice = EmailState.UNCONFIRMED, EmailNotice.CORRECTED
@@ -172,11 +174,15 @@ def release_email(*, link: str) -> None:
     """Frees an unconfirmed address. The account keeps its sessions, and logs in by its username."""
     user_id, fingerprint = texts.read_link(link)
     user = User.objects.filter(id=user_id).first()
-    if user is None or fingerprint != texts.fingerprint(user.email) or not _release(user):
+    if (
+        user is None
+        or fingerprint != texts.fingerprint(user.email)
+        or not release_unconfirmed(user)
+    ):
         raise texts.outdated_link_error()
 
 
-def _release(user: User) -> bool:
+def release_unconfirmed(user: User) -> bool:
     """Replaces the user's unconfirmed address with a placeholder, and returns whether it did.
 
     It does nothing if the address is trusted, or has changed since the row was read.
@@ -186,6 +192,7 @@ def _release(user: User) -> bool:
 
 
 def _replace_email(user: User) -> None:
+    keep_replaced_by_owner(user)
     warn_owner("changed", user)
     user.email, user.new_email, user.email_state = user.new_email, "", EmailState.CONFIRMED
     user.email_notice = ""

@@ -25,6 +25,7 @@ from accounts.models import (
     User,
 )
 from accounts.selectors.auth.identities import find_expired_ids
+from accounts.selectors.former_emails import find_reclaimable
 from common import lifecycle
 from common.database.transactions import atomic, prune
 from common.errors import TooMany
@@ -154,6 +155,11 @@ def _send(mail: QueuedMail) -> Outcome:
         return Outcome.DONE
     if mail.kind in UNREAD_KINDS.values():
         return _send_unread(mail)
+    if mail.kind == "changed" and (
+        former := find_reclaimable(user_id=mail.user_id or 0, email=mail.email)
+    ):
+        link = texts.make_reclaim_link(former.id)
+        return texts.send("reclaimable", email=mail.email, username=mail.username, link=link)
     purpose = texts.LINKING if mail.kind == "linking" else texts.CONFIRMING
     link = texts.make_link(mail.user_id, mail.email, purpose) if mail.user_id else ""
     return texts.send(mail.kind, email=mail.email, username=mail.username, link=link)

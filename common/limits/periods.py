@@ -6,6 +6,8 @@ from datetime import timedelta
 CONFIRMATION_LIFETIME = timedelta(minutes=10)
 # A link by which an administrator lets a member choose a password expires after this time.
 PASSWORD_LINK_LIFETIME = timedelta(hours=24)
+# A replaced e-mail address can take its account back for this long.
+FORMER_EMAIL_RETENTION = timedelta(days=14)
 # Reset links expire after this time, and so do requests that could not be mailed.
 RESET_LINK_LIFETIME = timedelta(hours=1)
 # A deletion, or another durable delivery to a server, is retried for this long.

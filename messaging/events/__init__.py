@@ -79,6 +79,7 @@ from messaging.events.users import (
     UserLimited,
     UserMoved,
     UserMuted,
+    UserReclaimed,
     UserRegistered,
     UserRestored,
     UserSuspended,

@@ -46,6 +46,15 @@ class UserRestored(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class UserReclaimed(Event):
+    """The owner of a former e-mail address took the account back."""
+
+    routing_key = "user.reclaimed"
+    id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class UserLimited(Event):
     """A user was excluded from search, trends and public lists, or was included again."""
 

@@ -23,6 +23,7 @@ OPEN_TO_ALL = [
     "/", "/signup", "/login", "/forgot", "/forgot?sent=1", "/forgot?link=x", "/explore",
     "/about", "/about/design", "/tags/bread", "/@alice", "/nothing",
     "/about/rules", "/release?link=x", "/unsubscribe?link=x", "/help", "/help/reading",
+    "/reclaim?link=x",
 ]  # fmt: skip
 SIGNED_IN = [
     "/explore?q=bob&tab=people",

@@ -47,6 +47,12 @@ def remove_rule(user_id: int) -> None:
     AutoDeletion.objects.filter(user_id=user_id).delete()
 
 
+def remove_rule_from_before(moment: datetime, *, user_id: int) -> None:
+    """Keeps a rule that the user has set since, so that a late event does not remove it."""
+    rules = AutoDeletion.objects.filter(user_id=user_id)
+    rules.filter(starts_at__lte=moment + AUTO_DELETION_DELAY).delete()
+
+
 def restart_grace_periods(**conditions: object) -> None:
     """Gives the owners of the matching rules another day, because old tweets have come back."""
     starts_at = timezone.now() + AUTO_DELETION_DELAY

@@ -1,11 +1,14 @@
 """Reads which second factors an account has."""
 
-from typing import NamedTuple
+from datetime import datetime
+from typing import Any, NamedTuple
 
 from django.conf import settings
+from django.db.models import QuerySet
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts.models import Passkey, RecoveryCode, User
+from common.ids import first_id_at
 
 
 class Factors(NamedTuple):
@@ -27,6 +30,14 @@ def get_factor_ids(user: User) -> set[str]:
     devices = TOTPDevice.objects.filter(user=user, confirmed=True).values_list("id", flat=True)
     passkeys = Passkey.objects.filter(user_id=user.id).values_list("id", flat=True)
     return {f"app {id}" for id in devices} | {f"passkey {id}" for id in passkeys}
+
+
+def select_factors_before(user: User, moment: datetime) -> tuple[QuerySet[Any], QuerySet[Any]]:
+    """Selects the app and the passkeys that were added before. A very old app has no time."""
+    return (
+        TOTPDevice.objects.filter(user=user, confirmed=True).exclude(created_at__gte=moment),
+        Passkey.objects.filter(user_id=user.id, id__lt=first_id_at(moment)),
+    )
 
 
 def get_recovery_code_ids(user: User) -> set[str]:

@@ -3,6 +3,7 @@
 from base64 import b32encode
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import datetime
 from typing import Any, NamedTuple
 from urllib.parse import quote
 
@@ -12,6 +13,7 @@ from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts import permissions, selectors
 from accounts.models import Intervention, Login, Passkey, RecoveryCode, Step, User
+from accounts.selectors.auth.factors import select_factors_before
 from accounts.services.auth.factor_checks import normalize_code
 from accounts.services.auth.pending_logins import begin_step, finish_step
 from accounts.services.auth.recovery_codes import replace_codes
@@ -73,6 +75,7 @@ def add_authenticator(current: CurrentSession, *, code: str) -> Activation | Non
         if TOTPDevice.objects.filter(user=user, confirmed=True).delete()[0]:
             _withdraw_confirmations(user, keep=current)
         device.confirmed, device.name = True, _DEVICE_NAME
+        device.created_at = timezone.now()  # a thief must not age a key without a warning mail
         device.save()
         return _finish_adding(user, current, mail="authenticator_added")
 
@@ -162,6 +165,15 @@ def reset_factors(*, user_id: int, maker: str | None = None) -> None:
             record_intervention(user, Intervention.REMOVED_FACTORS, maker=maker)
 
 
+def remove_factors_since(user: User, moment: datetime) -> None:
+    """Removes the locked user's newer factors, without a mail."""
+    old_apps, old_passkeys = select_factors_before(user, moment)
+    TOTPDevice.objects.filter(user=user).exclude(id__in=old_apps).delete()
+    Passkey.objects.filter(user_id=user.id).exclude(id__in=old_passkeys).delete()
+    if not (old_apps.exists() or old_passkeys.exists()):
+        _remove_all(user, mail=None)
+
+
 def enrol_staff(*, user_id: int) -> AuthenticatorKey:
     """Replaces a user's app on behalf of the operator. It leaves `two_factor` as it is."""
     with atomic("accounts"):
@@ -245,9 +257,10 @@ def _turn_off(user: User) -> None:
     _remove_all(user, mail="two_factor_off")
 
 
-def _remove_all(user: User, *, mail: str) -> None:
+def _remove_all(user: User, *, mail: str | None) -> None:
     for model in (TOTPDevice, Passkey, RecoveryCode):
         model.objects.filter(user_id=user.id).delete()
     user.two_factor, user.num_wrong_codes = False, 0
     user.save(update_fields=["two_factor", "num_wrong_codes"])
-    warn_owner(mail, user)
+    if mail:
+        warn_owner(mail, user)

@@ -54,6 +54,7 @@ def link_identity(verified_user: User, claims: Claims, *, replaces: bool = False
             _take_back_role(user, earlier)
             earlier.delete()
         add_identity(user, claims)
+        Identity.objects.filter(user_id=user.id).update(linked_at=timezone.now())
         user.new_email = ""  # as after a new password
         end_all_sessions(user, "new_email")
         warn_owner("linked", user)
@@ -98,9 +99,14 @@ def unlink_identity(*, user_id: int) -> bool:
             return False
         if user.is_active and not identity.is_expired:  # do not invite back people who have left
             warn_owner("unlinked", user)
-        _expire(user, identity)
-        identity.delete()
+        remove_identity(user, identity)
     return True
+
+
+def remove_identity(user: User, identity: Identity) -> None:
+    """Takes back the role that it gave, and ends the sessions of the locked user."""
+    _expire(user, identity)
+    identity.delete()
 
 
 def move_identity(*, user_id: int, issuer: str) -> None:

@@ -12,18 +12,20 @@ from django.utils import timezone
 from accounts import permissions, selectors
 from accounts.mail import dropped, texts
 from accounts.mail.delivery import Outcome
-from accounts.models import EmailState, Method, ResetRequest, User
+from accounts.models import EmailState, Method, QueuedMail, ResetRequest, User
+from accounts.selectors.former_emails import select_former_emails
 from accounts.selectors.unused import is_unused
 from accounts.services.auth.factor_checks import Proof, check_second_step
 from accounts.services.auth.password_links import find_password_link_owner, has_exclusive_link
 from accounts.services.auth.sessions import Session, set_password, start_session
-from accounts.services.mailing import send_due
+from accounts.services.mailing import queue_mail, send_due
 from common.errors import NotFound, TooMany, Unauthenticated, Unavailable
 from common.http.throttling import count_owner
 from common.limits.periods import RESET_LINK_LIFETIME
 from messaging import periodic
 
 _SALT = "accounts.recovery"
+_MAX_RECLAIM_MAILS = 10
 
 
 def forgot_password(*, email: str) -> None:
@@ -110,6 +112,7 @@ def _mail(request: ResetRequest) -> Outcome:
     The owner of an unconfirmed address always gets a link to remove it from the account, even if
     the account is suspended: spammers register with other people's addresses.
     """
+    _queue_reclaim_links(request.email)
     user = User.objects.local().with_email(request.email).first()
     if user is None or user.has_left or (user.has_trusted_email and not user.is_active):
         return Outcome.DONE
@@ -123,3 +126,13 @@ def _mail(request: ResetRequest) -> Outcome:
         kind = "sso_only" if user.has_trusted_email else "sso_only_unconfirmed"
     links = {"link": texts.make_link(user.id, user.email), "reset_link": make_link(user)}
     return texts.send(kind, email=user.email, username=user.username, **links)
+
+
+def _queue_reclaim_links(email: str) -> None:
+    """Repeats the mail about a change of address, for each account that the mailbox can reclaim."""
+    user_ids = select_former_emails(email).filter(has_link=True).values("user_id")
+    users = User.objects.members().filter(id__in=user_ids)
+    for user in users[:_MAX_RECLAIM_MAILS]:
+        is_queued = QueuedMail.objects.filter(kind="changed", user_id=user.id, email=email).exists()
+        if user.email.lower() != email and not is_queued:
+            queue_mail("changed", email=email, username=user.username, user_id=user.id)

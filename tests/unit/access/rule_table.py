@@ -57,6 +57,12 @@ accounts.edit_profile        account=none by_staff=yes                not_authen
 accounts.correct_email       by_superuser=yes is_own_trusted=no       allowed
 accounts.correct_email       by_superuser=yes is_own_trusted=yes      forbidden
 accounts.correct_email       by_superuser=no is_own_trusted=no        forbidden
+accounts.use_former_email    account=active                           allowed
+accounts.use_former_email    account=suspended                        forbidden
+accounts.use_former_email    account=left                             forbidden
+accounts.reclaim_account     had_old_factor=no may_use_password=yes   allowed
+accounts.reclaim_account     had_old_factor=yes may_use_password=yes  forbidden
+accounts.reclaim_account     had_old_factor=no may_use_password=no    forbidden
 accounts.trust_email         is_typed_by_staff=no                     allowed
 accounts.trust_email         is_typed_by_staff=yes                    forbidden
 accounts.promote             needs_factor=yes has_factor=no is_linked=no   conflict

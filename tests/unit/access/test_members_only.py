@@ -35,7 +35,7 @@ OPEN_ROUTES = """
 / /login /signup /forgot /release /logout /settings /settings/theme /oauth/authorize /admin/login
 /about /about/rules /about/privacy /about/contact /about/design /about/manifest.json /about/offline
 /auth/edit /auth/password/new /terms /privacy-policy /login/code /login/passkey
-/login/sso /login/sso/back /login/sso/account /login/sso/link /login/sso/out /unsubscribe
+/reclaim /login/sso /login/sso/back /login/sso/account /login/sso/link /login/sso/out /unsubscribe
 /about/site.css /about/images/<kind>-<digest>.png /favicon.ico /robots.txt /help /help/<topic>
 /sw.js /avatars/<user_id>.svg /avatars/<user_id>.png /avatars/<user_id>/banner.png
 
@@ -60,7 +60,7 @@ get_site get_site_profile get_site_image count_totals get_push_key get_public_pr
 register log_in log_in_suspended refresh_session log_out forgot_password reset_password
 begin_login read_pending_login finish_login begin_passkey_check log_in_by_passkey read_reset_link
 begin_sso read_sso_intent finish_sso get_sso_logout
-read_new_identity register_identity link_identity link_identity_by_mail
+read_new_identity register_identity link_identity link_identity_by_mail reclaim_account
 release_email list_actions_suspended answer_action_suspended stop_mail stop_broadcast_mail
 register_app read_app_request issue_app_token open_app_session revoke_app_token register_by_app
 """

@@ -32,6 +32,7 @@ EXPORTED = {
     "accounts.User": ["profile"],
     "accounts.Identity": ["profile"],
     "accounts.Move": ["profile"],
+    "accounts.FormerEmail": ["profile"],
     "accounts.FormerUsername": ["profile"],
     "accounts.Follow": ["following", "followers"],
     "accounts.FollowRequest": ["follow_requests"],

@@ -82,5 +82,18 @@ def release(request: Request) -> HttpResponse:
     return handle_form(request, "release_email.html", save, link=link)
 
 
+@page
+def reclaim(request: Request) -> HttpResponse:
+    """Lets the owner of a former address take the account back. A GET only asks."""
+    link = _read_link(request)
+
+    def save() -> HttpResponse:
+        accounts.reclaim_account(link=link, new_password=request.POST.get("new_password", ""))
+        messages.success(request, "The account is yours again. Log in with your new password.")
+        return redirect("/login")
+
+    return handle_form(request, "reclaim.html", save, link=link)
+
+
 def _read_link(request: Request) -> str:
     return request.POST.get("link") or request.GET.get("link", "")

@@ -1,0 +1,71 @@
+"""Lets a former mailbox take an account back from somebody who has changed its address.
+
+The link names a `FormerEmail` and not the session epoch, so it survives whatever a thief changes.
+Using it deletes all later rows, so the oldest address wins.
+"""
+
+from django.db import IntegrityError
+from django.utils import timezone
+
+from accounts import passwords, permissions
+from accounts.mail import texts
+from accounts.models import EmailState, FormerEmail, Identity, User
+from accounts.selectors.former_emails import select_former_emails
+from accounts.services.auth.factors import remove_factors_since
+from accounts.services.auth.identities import remove_identity
+from accounts.services.auth.revocations import end_all_sessions
+from accounts.services.emails import release_unconfirmed
+from accounts.services.former_emails import select_later
+from accounts.services.mailing import warn_owner
+from accounts.services.moving import cancel_move
+from common.database.transactions import atomic, violates_constraint
+from common.errors import Conflict
+from common.limits.periods import FORMER_EMAIL_RETENTION
+from messaging import outbox
+from messaging.events import UserReclaimed
+
+
+def reclaim_account(*, link: str, new_password: str) -> None:
+    """Restores the address, and sets the password. It starts no session, as a factor may remain."""
+    former_id = texts.read_reclaim_link(link)
+    user_id = _get_former_email(former_id).user_id
+    password_hash = passwords.encode(new_password)
+    with atomic("accounts"):
+        user: User | None = User.objects.lock(user_id).get(user_id)
+        former = _get_former_email(former_id)  # it may have been used or voided before the lock
+        if user is None:
+            raise texts.outdated_link_error()
+        permissions.use_former_email.check(user)
+
+        since = former.replaced_at - FORMER_EMAIL_RETENTION
+        remove_factors_since(user, since)
+        if identity := Identity.objects.filter(user_id=user_id, linked_at__gt=since).first():
+            remove_identity(user, identity)
+        user.password = password_hash
+        _restore_email(user, former.email)
+        cancel_move(user_id=user_id)
+        select_later(former).delete()
+        former.delete()
+        outbox.publish(UserReclaimed(id=user_id, at=timezone.now()), service="accounts")
+
+
+def _get_former_email(id: int) -> FormerEmail:
+    former = select_former_emails().filter(id=id, has_link=True).first()
+    if former is None:
+        raise texts.outdated_link_error()
+    return former
+
+
+def _restore_email(user: User, email: str) -> None:
+    if email.lower() != user.email.lower():
+        warn_owner("reclaimed", user)
+    if other_account := User.objects.with_email(email).exclude(id=user.id).first():
+        release_unconfirmed(other_account)
+    user.email, user.new_email = email, ""
+    user.email_state, user.email_notice = EmailState.CONFIRMED, ""
+    try:
+        end_all_sessions(user, "password", "email", "new_email", "email_state", "email_notice")
+    except IntegrityError as error:
+        if not violates_constraint(error, "accounts_user_email_unique"):
+            raise
+        raise Conflict("another account has confirmed your address; ask an administrator") from None
