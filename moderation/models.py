@@ -268,7 +268,7 @@ class LogEntry(Dated):
     # the affected user's id in the accounts service; 0 for a change to the trends or to domains
     user_id = models.BigIntegerField(db_index=True)
     # a `Kind`, or undo, uphold, grant, restore, note, open_messages, hide_trend, show_trend,
-    # set_domain, lift_domain, rename, revoke_names
+    # set_domain, lift_domain, rename, revoke_names, or a kind of `StaffAdministered`
     step = models.CharField(max_length=16)
     detail = models.TextField(default="")
 

@@ -252,7 +252,8 @@ class UserAdmin(LargeTableAdmin):
             except ServiceError as error:  # somebody took the name just now
                 self.message_user(request, error.message, messages.ERROR)
         if role := form.cleaned_data.get("role"):
-            warn_of_withdrawn_invitations(request, roles.set_role(user_id=obj.id, role=role))
+            num_withdrawn = roles.set_role(user_id=obj.id, role=role, moderator=str(request.user))
+            warn_of_withdrawn_invitations(request, num_withdrawn)
 
     def construct_change_message(
         self, request: HttpRequest, form: Any, formsets: Any, add: bool = False

@@ -8,6 +8,7 @@ from django.core import signing
 from django.utils.crypto import salted_hmac
 
 from accounts.mail.delivery import Outcome, deliver
+from accounts.mail.membership_texts import MEMBERSHIP_TEXTS
 from accounts.selectors.site_profile import find_site_name
 from common.errors import Invalid
 
@@ -264,6 +265,7 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "The application for the account @{username} was not approved. We have deleted it.",
         "If you have questions, write to us: {url}/about/contact",
     ),
+    **MEMBERSHIP_TEXTS,
 }
 
 

@@ -65,6 +65,11 @@ def with_roles(users: QuerySet[User]) -> QuerySet[User]:
     return users.annotate(role=role)
 
 
+def get_role(user_id: int) -> str:
+    user: Any = with_roles(User.objects.filter(id=user_id)).get()
+    return str(user.role)
+
+
 def select_administrators() -> QuerySet[User]:
     """Selects the administrators who can open the admin, or can add the factor that it needs."""
     administrators: QuerySet[User] = User.objects.members().filter(is_staff=True, is_superuser=True)

@@ -11,6 +11,7 @@ from accounts.mail.broadcast import KIND
 from accounts.mail.pacing import get_gap
 from accounts.models import Broadcast, Preferences, QueuedMail, User
 from accounts.selectors.broadcasts import select_mailed, select_notified
+from accounts.services.moderation_log import publish_log_entry
 from common.database.transactions import atomic, lock
 from common.errors import Conflict, Invalid, no_such
 from common.site.members_only import require_members_only
@@ -47,6 +48,8 @@ def start_broadcast(user: User, tweet_id: int) -> None:
         lock("accounts", "broadcasts")
         _require_room(tweet.id)
         Broadcast.objects.create(tweet_id=tweet.id, user_id=user.id)
+        detail = f"post {tweet.id}"
+        publish_log_entry("notify_everybody", detail, user_id=None, moderator=user.username)
 
 
 def _require_room(tweet_id: int) -> None:

@@ -6,29 +6,41 @@ from accounts import permissions
 from accounts.models import User
 from accounts.selectors.roles import MEMBER
 from accounts.services.auth.revocations import end_all_sessions
-from accounts.services.roles import require_other_administrator, set_role
+from accounts.services.mailing import warn_owner
+from accounts.services.moderation_log import publish_log_entry
+from accounts.services.roles import require_other_administrator, store_role
 from common.database.transactions import atomic
 from common.errors import no_such
 
 
-def mark_as_left(*, user_id: int, by_superuser: bool = True) -> int:
-    """Ends the sessions, apps and role. Returns the number of withdrawn invitations. Idempotent."""
+def mark_as_left(
+    *, user_id: int, by_superuser: bool = True, moderator: str = "", reason: str = ""
+) -> int:
+    """Ends the sessions, apps and role. Returns the number of withdrawn invitations. Idempotent.
+
+    The member gets a mail without the reason. If `moderator` is given, the log gets the reason.
+    """
     with atomic("accounts"):
         user = _lock(user_id, by_superuser=by_superuser)
         if user.has_left:
             return 0
         require_other_administrator(user, even_if_alone=True)  # somebody must be able to readmit
-        num_withdrawn = set_role(user_id=user_id, role=MEMBER)
+        num_withdrawn = store_role(user, MEMBER)
         user.left_at = timezone.now()
         end_all_sessions(user, "left_at")
+        warn_owner("left", user)
+        publish_log_entry("mark_as_left", reason, user_id=user_id, moderator=moderator)
     return num_withdrawn
 
 
-def readmit(*, user_id: int, by_superuser: bool = True) -> None:
+def readmit(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> None:
     """Lets the member log in again. Their sessions and their role do not return. Idempotent."""
     with atomic("accounts"):
-        _lock(user_id, by_superuser=by_superuser)
-        User.objects.filter(id=user_id).update(left_at=None)
+        user = _lock(user_id, by_superuser=by_superuser)
+        if user.has_left:
+            User.objects.filter(id=user_id).update(left_at=None)
+            warn_owner("readmitted", user)
+            publish_log_entry("readmit", user_id=user_id, moderator=moderator)
 
 
 def _lock(user_id: int, *, by_superuser: bool) -> User:

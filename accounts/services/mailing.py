@@ -15,6 +15,7 @@ from django.utils import timezone
 
 from accounts.mail import broadcast, dropped, pacing, texts
 from accounts.mail.delivery import Outcome
+from accounts.mail.membership_texts import ADMIN_ADDED, ADMIN_REMOVED
 from accounts.mail.quotas import QuotaExceeded
 from accounts.models import (
     BroadcastTurn,
@@ -56,6 +57,11 @@ _UNREAD_LIFETIME = timedelta(hours=1)
 # The notifications service waits an hour between mails. This limit holds even if it is killed after
 # each call. It is shorter, because the clocks of two hosts may differ.
 _MIN_UNREAD_PAUSE = timedelta(minutes=55)
+# These mails invite their reader to use the account, so a member who has left does not get them.
+_MEMBERS_KINDS = {
+    *("registered", "confirm", "approved", "approved_verified", "unlinked"),
+    *UNREAD_KINDS.values(),
+}
 
 Queued = TypeVar("Queued", QueuedMail, ResetRequest)
 
@@ -85,6 +91,14 @@ def warn_owner(kind: str, user: User) -> None:
     """Queues a mail about the account's security, unless its address may be a stranger's."""
     if user.has_trusted_email:
         queue_mail(kind, email=user.email, username=user.username, user_id=user.id)
+
+
+def warn_other_administrators(user: User, *, is_administrator: bool) -> None:
+    """Queues the mails which say that the user has become an administrator, or ceased to be one."""
+    kind = ADMIN_ADDED if is_administrator else ADMIN_REMOVED
+    for other in User.objects.members().filter(is_staff=True, is_superuser=True):
+        if other.id != user.id and other.has_trusted_email:
+            queue_mail(kind, email=other.email, username=user.username, user_id=other.id)
 
 
 def queue_unread_mail(kind: str, *, user_id: int, notification_id: int) -> None:
@@ -151,8 +165,13 @@ def _send_in_turn(mail: QueuedMail, send: Callable[[], Outcome]) -> None:
 
 
 def _send(mail: QueuedMail) -> Outcome:
-    if User.objects.filter(id=mail.user_id or 0, left_at__isnull=False).exists():
+    user = User.objects.filter(id=mail.user_id or 0).first()
+    if user and user.has_left and mail.kind in _MEMBERS_KINDS:
         return Outcome.DONE
+    if mail.kind in (ADMIN_ADDED, ADMIN_REMOVED):
+        if user is None:
+            return Outcome.DONE
+        return texts.send(mail.kind, email=mail.email, username=user.username, member=mail.username)
     if mail.kind in UNREAD_KINDS.values():
         return _send_unread(mail)
     if mail.kind == "changed" and (

@@ -9,29 +9,54 @@ from accounts.selectors.roles import (
     ADMINISTRATOR,
     GROUP_PREFIX,
     MEMBER,
+    MODERATOR,
+    format_role,
+    get_role,
     list_roles,
     select_administrators,
 )
 from accounts.services.admission import withdraw_unauthorized_invitations
+from accounts.services.mailing import warn_other_administrators, warn_owner
+from accounts.services.moderation_log import publish_log_entry
 from common.database.transactions import atomic, lock
 from common.errors import Conflict, Invalid, no_such
 
+_MAIL_KINDS = {
+    MEMBER: "role_member",
+    MODERATOR: "role_moderator",
+    ADMINISTRATOR: "role_administrator",
+}
 
-def set_role(*, user_id: int, role: str) -> int:
+
+def set_role(*, user_id: int, role: str, moderator: str = "") -> int:
     """Replaces the user's flags, groups and permissions. `MEMBER` removes them all.
 
-    Returns the number of open invitations that it withdrew.
+    A change is mailed to the user, and logged if `moderator` is given. Returns the number of open
+    invitations that it withdrew.
     """
     with atomic("accounts"):
         user = lock_for_role(user_id=user_id, role=role)
-        user.is_staff, user.is_superuser = role != MEMBER, role == ADMINISTRATOR
-        user.save(update_fields=["is_staff", "is_superuser"])
-        group_names = [role.removeprefix(GROUP_PREFIX)] if role.startswith(GROUP_PREFIX) else []
-        user.groups.set(Group.objects.filter(name__in=group_names))
-        user.user_permissions.clear()
-        # Single sign-on takes back only what it gave, and this role comes from an administrator.
-        Identity.objects.filter(user_id=user_id).update(gave_staff=False, gave_group=False)
-        return withdraw_unauthorized_invitations()
+        old_role = get_role(user_id)
+        if role != old_role:
+            warn_owner(_MAIL_KINDS.get(role, "role_other"), user)
+            detail = f"from {format_role(old_role)} to {format_role(role)}"
+            publish_log_entry("set_role", detail, user_id=user_id, moderator=moderator)
+        return store_role(user, role)
+
+
+def store_role(user: User, role: str) -> int:
+    """Works like `set_role` on a locked and checked user, but neither mails them nor logs."""
+    was_administrator = user.is_administrator
+    user.is_staff, user.is_superuser = role != MEMBER, role == ADMINISTRATOR
+    user.save(update_fields=["is_staff", "is_superuser"])
+    group_names = [role.removeprefix(GROUP_PREFIX)] if role.startswith(GROUP_PREFIX) else []
+    user.groups.set(Group.objects.filter(name__in=group_names))
+    user.user_permissions.clear()
+    # Single sign-on takes back only what it gave, and this role comes from an administrator.
+    Identity.objects.filter(user_id=user.id).update(gave_staff=False, gave_group=False)
+    if user.is_administrator != was_administrator:
+        warn_other_administrators(user, is_administrator=user.is_administrator)
+    return withdraw_unauthorized_invitations()
 
 
 def lock_for_role(*, user_id: int, role: str) -> User:

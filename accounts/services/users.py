@@ -22,6 +22,7 @@ from accounts.profiles import Profile, check_profile, dump_fields, is_unchanged
 from accounts.services.admission import withdraw_invitations
 from accounts.services.auth.revocations import revoke
 from accounts.services.auth.sessions import check_own_password
+from accounts.services.mailing import warn_other_administrators
 from accounts.services.profile_images import PROFILE_IMAGES, claim_profile_image
 from accounts.services.roles import require_other_administrator
 from accounts.services.user_updates import announce_update
@@ -114,6 +115,8 @@ def delete_user(*, user_id: int) -> None:
         if user is None:
             raise NotFound(f"no user {user_id}")
         require_other_administrator(user)
+        if user.is_administrator:
+            warn_other_administrators(user, is_administrator=False)
         if not user.is_remote:
             former = FormerUsername.of(user.username)
             FormerUsername.objects.bulk_create([former], ignore_conflicts=True)

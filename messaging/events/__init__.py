@@ -72,6 +72,7 @@ from messaging.events.users import (
     ReportForwarded,
     ReportsClosed,
     StaffActed,
+    StaffAdministered,
     TagFollowed,
     UserBlocked,
     UserDeleted,

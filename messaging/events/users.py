@@ -80,6 +80,22 @@ class StaffActed(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class StaffAdministered(Event):
+    """A member of staff did something that is only logged, and is no decision to appeal.
+
+    It is no kind of `StaffActed`, because workers of 0.6.0 store an unknown kind as a decision.
+    """
+
+    routing_key = "staff.administered"
+    id: int  # the id of the log entry
+    user_id: int | None = None  # the affected member, if there is one
+    moderator: str  # a username
+    kind: str  # mark_as_left, readmit, set_role or notify_everybody
+    detail: str = ""
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class ModerationDecided(Event):
     """Moderators took, undid or upheld an action that concerns a user."""
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from common.database.transactions import atomic
 from grpc_services.clients import enforcement
-from messaging.events import DomainsModerated, StaffActed, TrendModerated
+from messaging.events import DomainsModerated, StaffActed, StaffAdministered, TrendModerated
 from moderation.models import Action, Case, Kind, LogEntry
 from moderation.services.cases import lock_case, log, open_case, recount_open_reports_and_appeals
 from moderation.services.enforcing import enforce
@@ -35,6 +35,16 @@ def record(events: Sequence[StaffActed]) -> None:
         enforce(action)
 
 
+def record_administration(events: Sequence[StaffAdministered]) -> None:
+    """Logs the events. It also opens each member's case, from which the log reads the username."""
+    standings = enforcement.get_standings({event.user_id for event in events if event.user_id})
+    for user_id, standing in standings.items():
+        with atomic("moderation"):
+            open_case(user_id, standing.username)
+    for event in events:
+        _log_once(event, event.detail, user_id=event.user_id or 0)
+
+
 def record_trends(events: Sequence[TrendModerated]) -> None:
     for event in events:
         _log_once(event, f"post {event.tweet_id}" if event.tweet_id else f"#{event.tag}")
@@ -45,17 +55,19 @@ def record_domains(events: Sequence[DomainsModerated]) -> None:
         _log_once(event, "; ".join(event.rules))
 
 
-def _log_once(event: TrendModerated | DomainsModerated, detail: str) -> None:
-    """Logs a change that does not concern an account."""
+def _log_once(
+    event: TrendModerated | DomainsModerated | StaffAdministered, detail: str, *, user_id: int = 0
+) -> None:
+    """Logs a change without notifying anybody."""
     with atomic("moderation"):
-        lock_case(0)
+        lock_case(user_id)
         if not LogEntry.objects.filter(id=event.id).exists():
             log(
                 event.kind,
                 detail,
                 id=event.id,
                 moderator=event.moderator,
-                user_id=0,
+                user_id=user_id,
                 notifies=False,
             )
 

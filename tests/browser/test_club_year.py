@@ -179,6 +179,7 @@ def leave(founder: Visitor, fay: Visitor, emil: Visitor, look: Look) -> None:
     press(founder.page, "Mark as left", "link")
     expect(founder.page.get_by_text("1 invitation is open")).to_be_visible()
     look(founder, "leaving")
+    founder.page.get_by_label("Reason").fill("She moved away.")
     press(founder.page, "Mark as left")
     expect(founder.page.get_by_role("link", name="Readmit")).to_be_visible()
 

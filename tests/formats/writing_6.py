@@ -33,7 +33,7 @@ def write(site: Site, credentials: Credentials) -> list[str]:
     _register_with_a_typo(site, "zelda", code)
     tweets = [_post_named_poll(site), _post_ten_photos(site), site.post(HAS_LEFT, FAREWELL)]
 
-    site.submit(f"{member_page_of(site, HAS_LEFT)}mark_as_left/")
+    site.submit(f"{member_page_of(site, HAS_LEFT)}mark_as_left/", reason="Moved away")
     form = f"{member_page_of(site, 'zelda')}password_link/"
     page = site.send_form(form, {}, reason="She called").text
     [credentials.password_link, *_] = re.findall(r"/forgot\?link=([\w:.-]+)", page)

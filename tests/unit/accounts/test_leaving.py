@@ -11,7 +11,6 @@ from accounts import services
 from accounts.models import Invitation, Login, User
 from accounts.services.auth import password_reset
 from accounts.services.leaving import mark_as_left, readmit
-from accounts.services.mailing import warn_owner
 from common.errors import Unauthenticated
 from common.fediverse.ids import user_uri
 from tests.support.factories import PASSWORD, UserFactory
@@ -28,6 +27,7 @@ from tweets.models import Draft, Tweet
 from tweets.services.scheduling import post_due_drafts
 
 LEFT = "this account has left the site"
+REASON = {"reason": "Moved away"}
 
 
 @pytest.fixture
@@ -88,11 +88,11 @@ def test_a_passkey_is_refused(settings, alice):
 
 
 @pytest.mark.parametrize("state", ["confirmed", "unconfirmed"])
-def test_no_reset_link_works_and_no_mail_is_sent(settings, api, alice, state):
+def test_no_reset_link_works_or_is_sent(settings, api, alice, state):
     User.objects.filter(id=alice.id).update(email_state=state)
     settings.DEFAULT_FROM_EMAIL = "site@example.com"
-    warn_owner("password_changed", alice)
     mark_as_left(user_id=alice.id)
+    deliver()
     link = password_reset.make_link(User.objects.get(id=alice.id))
 
     api.post("/users/forgot", {"email": alice.email})
@@ -188,7 +188,7 @@ def test_the_admin_warns_of_invitations_and_only_its_post_acts(settings, admin, 
 
     assert "1 invitation is open" in admin.get(page_of(alice)).text
     assert User.objects.members().contains(alice)
-    admin.post(page_of(alice))
+    admin.post(page_of(alice), REASON)
     assert not User.objects.members().contains(alice)
     assert page_of(alice, "readmit") in admin.get(page_of(alice, "change")).text
     admin.post(page_of(alice, "readmit"))
@@ -200,7 +200,7 @@ def test_a_role_and_its_invitations_do_not_return(admin, alice):
     expiry = timezone.now() + timedelta(days=1)
     Invitation.objects.create(created_by="alice", max_uses=5, expires_at=expiry)
 
-    admin.post(page_of(alice))
+    admin.post(page_of(alice), REASON)
     admin.post(page_of(alice, "readmit"))
 
     assert not User.objects.get(id=alice.id).has_privileges
@@ -208,7 +208,7 @@ def test_a_role_and_its_invitations_do_not_return(admin, alice):
 
 
 def test_the_last_administrator_cannot_leave_even_if_alone(admin, founder):
-    assert "Make somebody else an administrator first" in admin.post(page_of(founder)).text
+    assert "Make somebody else an administrator first" in admin.post(page_of(founder), REASON).text
     assert User.objects.members().contains(founder)
 
 
@@ -217,5 +217,5 @@ def test_staff_who_may_not_suspend_get_a_403(alice, bob):
     client = Client()
     client.force_login(bob)
 
-    assert client.post(page_of(alice)).status_code == 403
+    assert client.post(page_of(alice), REASON).status_code == 403
     assert User.objects.members().contains(alice)

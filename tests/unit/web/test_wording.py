@@ -56,7 +56,7 @@ def test_no_branch_of_a_template_toast_or_label_says_tweet(pattern: str) -> None
 def test_no_mail_says_tweet(kind: str, mailoutbox: list) -> None:
     names = "author link links reset_link summary text tweet_id unsubscribe_url"
     values = dict.fromkeys(names.split(), "")
-    texts.send(kind, email="alice@example.com", username="alice", **values)
+    texts.send(kind, email="alice@example.com", username="alice", member="bob", **values)
     [mail] = mailoutbox
     assert find_old_word([mail.subject, mail.body]) == []
 
