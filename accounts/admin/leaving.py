@@ -1,5 +1,6 @@
 """The buttons *Mark as left* and *Readmit*."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
@@ -10,9 +11,11 @@ from accounts import permissions
 from accounts.admin.admission import warn_of_withdrawn_invitations
 from accounts.admin.member_tasks import MemberTask
 from accounts.mail import texts
-from accounts.models import Invitation
+from accounts.models import Invitation, User
 from accounts.selectors.invitations import is_open
 from accounts.services import leaving
+from common.errors import Unavailable
+from grpc_services.clients import own_data
 
 
 class LeavingForm(forms.Form):
@@ -21,6 +24,28 @@ class LeavingForm(forms.Form):
         help_text="The moderators' log keeps it for good, so name nobody. It is not e-mailed.",
         widget=forms.TextInput({"class": "vLargeTextField"}),
     )
+
+
+def _find_warnings(members: Sequence[User]) -> dict[str, Any]:
+    """Returns the context of `leaving_warnings.html`."""
+    usernames = [member.username for member in members]
+    invitations = Invitation.objects.filter(is_open()).exclude(created_by__in=usernames)
+    return {
+        "num_invitations": invitations.count(),
+        "is_open": settings.REGISTRATION == "open",
+        "unmailed": [user for user in members if not (texts.can_send() and user.has_trusted_email)],
+        "deleting": _find_with_auto_deletion(members),
+    }
+
+
+def _find_with_auto_deletion(members: Sequence[User]) -> list[User] | None:
+    """Returns None while the tweets service is down, which must not keep anybody a member."""
+    try:
+        return [
+            user for user in members if own_data.count("tweets", "auto_deletion", user_id=user.id)
+        ]
+    except Unavailable:
+        return None
 
 
 class _MembershipTask(MemberTask):
@@ -37,13 +62,7 @@ class MarkAsLeft(_MembershipTask):
         return super().is_offered() and not self.member.has_left
 
     def render(self, **context: Any) -> HttpResponse:
-        others = Invitation.objects.filter(is_open()).exclude(created_by=self.member.username)
-        return super().render(
-            num_invitations=others.count(),
-            is_open=settings.REGISTRATION == "open",
-            gets_mail=texts.can_send() and self.member.has_trusted_email,
-            **context,
-        )
+        return super().render(**_find_warnings([self.member]), **context)
 
     def perform(self, values: dict[str, Any]) -> HttpResponse:
         num_withdrawn = leaving.mark_as_left(

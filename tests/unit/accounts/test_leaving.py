@@ -13,6 +13,7 @@ from accounts.services.auth import password_reset
 from accounts.services.leaving import mark_as_left, readmit
 from common.errors import Unauthenticated
 from common.fediverse.ids import user_uri
+from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.features import drafts
 from tests.support.features.factors import SITE_URL, PasskeyDevice
@@ -24,6 +25,7 @@ from tests.support.visitors.third_party import app_of
 from tests.unit.accounts.auth.single_sign_on.conftest import provider  # noqa: F401 fixture
 from tests.unit.accounts.auth.single_sign_on.steps import arrive, is_signed_in, join
 from tweets.models import Draft, Tweet
+from tweets.services.auto_deletion import set_rule
 from tweets.services.scheduling import post_due_drafts
 
 LEFT = "this account has left the site"
@@ -193,6 +195,18 @@ def test_the_admin_warns_of_invitations_and_only_its_post_acts(settings, admin, 
     assert page_of(alice, "readmit") in admin.get(page_of(alice, "change")).text
     admin.post(page_of(alice, "readmit"))
     assert User.objects.members().contains(alice)
+
+
+def test_the_admin_says_that_automatic_deletion_goes_on(admin, alice, bob):
+    set_rule(user_id=alice.id, after_days=90)
+
+    assert "Automatic deletion is on for @alice" in admin.get(page_of(alice)).text
+    assert "Automatic deletion" not in admin.get(page_of(bob)).text
+
+
+def test_the_page_opens_while_the_tweets_service_is_down(settings, admin, alice):
+    with outage_of("tweets", settings):
+        assert "cannot check for automatic deletion" in admin.get(page_of(alice)).text
 
 
 def test_a_role_and_its_invitations_do_not_return(admin, alice):
