@@ -1,11 +1,14 @@
-"""The buttons *Mark as left* and *Readmit*."""
+"""The buttons *Mark as left* and *Readmit*, and the action that marks several members as left."""
 
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, cast
 
 from django import forms
 from django.conf import settings
-from django.http import HttpResponse
+from django.contrib import admin, messages
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponse
+from django.template.response import TemplateResponse
 
 from accounts import permissions
 from accounts.admin.admission import warn_of_withdrawn_invitations
@@ -14,7 +17,8 @@ from accounts.mail import texts
 from accounts.models import Invitation, User
 from accounts.selectors.invitations import is_open
 from accounts.services import leaving
-from common.errors import Unavailable
+from common.database.transactions import atomic
+from common.errors import ServiceError, Unavailable
 from grpc_services.clients import own_data
 
 
@@ -48,6 +52,23 @@ def _find_with_auto_deletion(members: Sequence[User]) -> list[User] | None:
         return None
 
 
+def _mark_as_left(
+    model_admin: "admin.ModelAdmin[User]", request: HttpRequest, member: User, reason: str
+) -> int:
+    """Also writes the member's history. Returns the number of withdrawn invitations."""
+    actor = cast(User, request.user)
+    with atomic("accounts"):
+        num_withdrawn = leaving.mark_as_left(
+            user_id=member.id,
+            by_superuser=actor.is_superuser,
+            moderator=actor.username,
+            reason=reason,
+        )
+        if not member.has_left:
+            model_admin.log_change(request, member, f"Marked as left: {reason}")
+    return num_withdrawn
+
+
 class _MembershipTask(MemberTask):
     def check(self) -> None:
         may_manage = self.model_admin.has_change_permission(self.request, self.member)
@@ -65,15 +86,8 @@ class MarkAsLeft(_MembershipTask):
         return super().render(**_find_warnings([self.member]), **context)
 
     def perform(self, values: dict[str, Any]) -> HttpResponse:
-        num_withdrawn = leaving.mark_as_left(
-            user_id=self.member.id,
-            by_superuser=self.actor.is_superuser,
-            moderator=self.actor.username,
-            reason=values["reason"],
-        )
+        num_withdrawn = _mark_as_left(self.model_admin, self.request, self.member, values["reason"])
         warn_of_withdrawn_invitations(self.request, num_withdrawn)
-        if not self.member.has_left:
-            self.log(f"Marked as left: {values['reason']}")
         return self.finish(f"@{self.member} has left. Their posts stay.")
 
 
@@ -92,3 +106,36 @@ class Readmit(_MembershipTask):
         if self.member.has_left:
             self.log("Readmitted.")
         return self.finish(f"@{self.member} is a member again.")
+
+
+@admin.action(description="Mark the selected members as left", permissions=["change"])
+def mark_selected_as_left(
+    model_admin: "admin.ModelAdmin[User]", request: HttpRequest, queryset: QuerySet[User]
+) -> HttpResponse | None:
+    """Asks for one reason first. It skips the actor, whom selecting all would lock out."""
+    others = queryset.filter(handle=None, left_at=None).exclude(id=cast(User, request.user).id)
+    members = list(others.order_by("username"))
+    if not members:
+        problem = "Nothing changed. Select other members of this site who have not left."
+        model_admin.message_user(request, problem, messages.ERROR)
+        return None
+
+    form = LeavingForm(request.POST if "reason" in request.POST else None)
+    if not form.is_valid():
+        context = model_admin.admin_site.each_context(request) | _find_warnings(members)
+        context |= {"title": MarkAsLeft.label, "members": members, "form": form}
+        return TemplateResponse(request, "admin/accounts/user/mark_selected_as_left.html", context)
+
+    num_marked = num_withdrawn = 0
+    for member in members:
+        try:
+            num_withdrawn += _mark_as_left(
+                model_admin, request, member, form.cleaned_data["reason"]
+            )
+        except ServiceError as error:
+            model_admin.message_user(request, f"@{member}: {error.message}", messages.ERROR)
+        else:
+            num_marked += 1
+    model_admin.message_user(request, f"{num_marked} marked as left")
+    warn_of_withdrawn_invitations(request, num_withdrawn)
+    return None

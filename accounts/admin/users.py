@@ -21,7 +21,7 @@ from accounts import permissions, selectors, services
 from accounts.admin.admission import warn_of_withdrawn_invitations
 from accounts.admin.email_change import ChangeEmail
 from accounts.admin.factor_reset import ResetFactors
-from accounts.admin.leaving import MarkAsLeft, Readmit
+from accounts.admin.leaving import MarkAsLeft, Readmit, mark_selected_as_left
 from accounts.admin.member_tasks import MemberTask
 from accounts.admin.password_link import MakePasswordLink
 from accounts.admin.user_filters import RoleFilter, StateFilter
@@ -75,7 +75,7 @@ class UserAdmin(LargeTableAdmin):
     search_help_text = (
         "an id, an e-mail address, or the start of a username or of a word in a display name"
     )
-    actions = ("suspend", "restore", "trust_email")
+    actions = ("suspend", "restore", mark_selected_as_left, "trust_email")
     readonly_fields = (*_SUMMARY_FIELDS, "former_names", *_DETAIL_FIELDS)
 
     @admin.display(description="name")
