@@ -35,7 +35,11 @@ def start_poll(request: PollRequest) -> Poll:
 
 
 def change_poll(poll: Poll | None, request: PollRequest) -> Poll:
-    """Applies an edit, keeping omitted fields. Any change except the expiry resets the votes."""
+    """Applies an edit, keeping omitted fields.
+
+    The votes survive a new expiry. If the poll shows its voters, they also survive options that
+    are added at the end, because the voters can change their votes. Other changes reset them.
+    """
     if poll is None:
         raise Invalid.of_field("poll", "the tweet has no poll; post a new tweet with one")
     if request.get("shows_voters", poll.shows_voters) != poll.shows_voters:
@@ -48,7 +52,11 @@ def change_poll(poll: Poll | None, request: PollRequest) -> Poll:
         multiple=request.get("multiple", poll.multiple),
         hide_totals=request.get("hide_totals", poll.hide_totals),
     )
-    if new_poll != poll:
+    kept_options = new_poll.options[: len(poll.options)]
+    if poll.shows_voters and replace(new_poll, options=kept_options) == poll:
+        num_added = len(new_poll.options) - len(poll.options)
+        new_poll = replace(new_poll, votes=poll.votes + (0,) * num_added)
+    elif new_poll != poll:
         new_poll = reset_poll(new_poll)
     if "expires_in" in request:
         new_poll = replace(new_poll, expires_at=_after(request["expires_in"]))

@@ -1,7 +1,7 @@
 """Converts between the form fields of poll_fields.html and the API's `poll` object."""
 
 from collections.abc import Mapping
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from common.errors import Invalid
 from grpc_services.domain.constants import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
@@ -10,6 +10,13 @@ from operations.json_types import Tweet
 
 _OPTION_FIELDS = tuple(f"poll_{number}" for number in range(1, MAX_POLL_OPTIONS + 1))
 _FLAGS: Final = ("multiple", "hide_totals")
+
+
+class VotesAtStake(NamedTuple):
+    """The votes that an edit resets, once its author has confirmed that."""
+
+    num_voters: int = 0
+    can_be_kept: bool = False  # true if the author may keep them instead
 
 
 def read_poll(form: Mapping[str, Any]) -> Json | None:
@@ -45,12 +52,20 @@ def editable_poll(tweet: Tweet) -> Json | None:
     return fields | {"shows_voters": True} if poll["shows_voters"] else fields
 
 
-def count_lost_voters(tweet: Tweet, new_poll: Json | None, *, is_new_question: bool) -> int:
-    """Counts the people whose votes an edit would reset."""
-    current_poll = editable_poll(tweet)
-    if not (tweet["poll"] and current_poll and new_poll):
-        return 0
-    is_changed = is_new_question or any(
-        new_poll.get(name) != current_poll[name] for name in ("options", *_FLAGS)
-    )
-    return tweet["poll"]["num_voters"] if is_changed else 0
+def find_votes_at_stake(
+    tweet: Tweet, new_poll: Json | None, *, is_new_question: bool
+) -> VotesAtStake:
+    """Predicts `tweets.rules.polls.change_poll`, and adds the rule for a new text.
+
+    A new text always resets a secret poll, because its voters cannot change their votes.
+    """
+    poll, current_poll = tweet["poll"], editable_poll(tweet)
+    if not (poll and current_poll and new_poll):
+        return VotesAtStake()
+    if poll["shows_voters"]:  # options that are added at the end keep the votes
+        new_poll = new_poll | {"options": new_poll["options"][: len(poll["options"])]}
+    if any(new_poll.get(name) != current_poll[name] for name in ("options", *_FLAGS)):
+        return VotesAtStake(poll["num_voters"])
+    if is_new_question:
+        return VotesAtStake(poll["num_voters"], can_be_kept=poll["shows_voters"])
+    return VotesAtStake()

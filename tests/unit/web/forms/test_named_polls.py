@@ -90,3 +90,66 @@ def test_a_draft_and_an_edit_keep_the_flag_and_ten_options(alice: User, visit: V
 
     edited_poll = read_poll(Person(alice), id)
     assert (edited_poll["shows_voters"], edited_poll["choices"]) == (True, [9])
+
+
+DATES = {"content": "When?", "poll_shows_voters": "on", "poll_1": "May 1", "poll_2": "May 2"}
+
+
+@pytest.fixture
+def poll_id(alice: User, bob: User, visit: Visit) -> int:
+    visit(alice).post("/compose", DATES)
+    id = Tweet.objects.get().id
+    vote(Person(bob), id, 1)
+    return id
+
+
+def test_a_further_date_is_saved_without_a_question(
+    poll_id: int, alice: User, visit: Visit
+) -> None:
+    saved = visit(alice).post(f"/@alice/{poll_id}/edit", DATES | {"poll_3": "May 3"}, follow=True)
+
+    assert 'Vote for </span><span dir="auto">May 3' in saved.text
+    assert read_voters(Person(alice), poll_id) == {"bob": [1]}
+
+
+@pytest.mark.parametrize("added", [{}, {"poll_3": "May 3"}], ids=["text", "text and date"])
+@pytest.mark.parametrize(("choice", "voters"), [("keep", {"bob": [1]}), ("reset", {})])
+def test_the_author_decides_whether_a_new_text_keeps_the_votes(
+    poll_id: int,
+    alice: User,
+    visit: Visit,
+    added: dict[str, str],
+    choice: str,
+    voters: dict[str, list[int]],
+) -> None:
+    url, form = f"/@alice/{poll_id}/edit", DATES | added | {"content": "When do we row?"}
+    asked = visit(alice).post(url, form)
+    assert f'name="votes" value="{choice}" required' in asked.text
+    assert Tweet.objects.get().content == "When?"
+
+    visit(alice).post(url, form | {"votes": choice})
+
+    assert Tweet.objects.get().content == "When do we row?"
+    assert read_voters(Person(alice), poll_id) == voters
+
+
+def test_a_changed_date_needs_a_confirmation_even_after_choosing_to_keep_the_votes(
+    poll_id: int, alice: User, visit: Visit
+) -> None:
+    form = DATES | {"content": "When do we row?", "poll_2": "May 9", "votes": "keep"}
+
+    warned = visit(alice).post(f"/@alice/{poll_id}/edit", form)
+
+    assert "This change resets the poll. 1 person has voted" in warned.text
+    assert read_voters(Person(alice), poll_id) == {"bob": [1]}
+
+
+def test_a_secret_poll_cannot_keep_its_votes_for_a_new_text(
+    alice: User, bob: User, visit: Visit
+) -> None:
+    id = ask(Person(alice))
+    vote(Person(bob), id, 0)
+
+    warned = visit(alice).post(f"/@alice/{id}/edit", {"content": "Ban cats?", "votes": "keep"})
+
+    assert "This change resets the poll." in warned.text
