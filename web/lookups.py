@@ -8,11 +8,11 @@ from accounts import operations as accounts
 from common.batches import batched
 from common.errors import TooMany, Unauthenticated, Unavailable
 from common.fediverse.handles import find_handles, normalize_handle
-from common.http.pagination import MAX_LIMIT
+from common.http.pagination import DEFAULT_LIMIT, MAX_LIMIT
 from common.text.length import MAX_CHARACTERS
 from federation import operations as federation
 from grpc_services.domain.constants import MAX_RECIPIENTS, USERNAME_PATTERN
-from operations.json_types import Author, Tweet
+from operations.json_types import Author, Tweet, User
 from operations.responses import index_by_name
 from tweets import operations as tweets
 
@@ -40,6 +40,18 @@ def get_users_named(names: Collection[str]) -> dict[str, Author]:
         accounts.look_up_users(handles=batch) for batch in _comma_separated_batches(handles)
     ]
     return {name: user for response in responses for name, user in index_by_name(response).items()}
+
+
+def without_leavers(users: Iterable[User]) -> list[User]:
+    return [user for user in users if not user.get("left")]
+
+
+def search_recipients(query: str, *, limit: int = DEFAULT_LIMIT) -> list[User]:
+    """Searches for people who have not left. A full page with leavers costs a second search."""
+    users = accounts.search_people(query, limit=limit)["users"]
+    if len(without_leavers(users)) < len(users) == limit:
+        users = accounts.search_people(query, limit=MAX_LIMIT)["users"]
+    return without_leavers(users)[:limit]
 
 
 def fetch_remote_people(names: Sequence[str]) -> None:

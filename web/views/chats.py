@@ -16,7 +16,7 @@ from hydration.shapes import Json
 from operations.json_types import UserSummary
 from tweets import operations as tweets
 from web.display.chats import present_row
-from web.lookups import get_users_named
+from web.lookups import get_users_named, search_recipients, without_leavers
 from web.pages.decorators import signed_in
 from web.pages.redirects import redirect_back
 from web.pages.rendering import is_partial, render_list, render_page
@@ -115,9 +115,9 @@ def _list_candidates(request: Request, query: str) -> tuple[Sequence[UserSummary
     if normalize_handle(query):
         return list(get_users_named([query]).values()), None
     if query:
-        return accounts.search_people(query)["users"], None
+        return search_recipients(query), None
     page = accounts.list_following_of(str(request.viewer_id), cursor=request.GET.get("cursor"))
-    return page["users"], page["next"]
+    return without_leavers(page["users"]), page["next"]
 
 
 def find_shared_tweet_id(request: Request) -> int | None:

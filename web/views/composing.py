@@ -9,7 +9,6 @@ from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
 from django.template.loader import render_to_string
 
-from accounts import operations as accounts
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from common.text.length import MAX_CHARACTERS, measure
@@ -32,7 +31,7 @@ from web.forms.composer_form import (
     resubmission_context,
 )
 from web.forms.unsent import LOST_FILES_FIELD, form_page
-from web.lookups import fetch_mentioned
+from web.lookups import fetch_mentioned, search_recipients
 from web.pages.decorators import signed_in
 from web.pages.errors import sentences_by_field
 from web.pages.rendering import is_partial, render_page
@@ -110,7 +109,7 @@ def autocomplete(request: Request) -> HttpResponse:
     return render_page(
         request,
         "options.html",
-        people=accounts.search_people(name, limit=_MAX_SUGGESTIONS)["users"]
+        people=search_recipients(name, limit=_MAX_SUGGESTIONS)
         if sign == "@" and name and (settings.FEDERATES or "@" not in name)
         else (),
         tags=tweets.search_tags(name, limit=_MAX_SUGGESTIONS)["names"]

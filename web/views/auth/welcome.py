@@ -11,6 +11,7 @@ from operations.json_types import Author
 from tweets import operations as tweets
 from web.forms.profile_images import ProfileImages
 from web.forms.unsent import form_page, submitted_or_saved_form
+from web.lookups import without_leavers
 from web.pages.decorators import signed_in
 from web.pages.rendering import render_page
 from web.pages.submitting import handle_form
@@ -60,7 +61,7 @@ def people(request: Request) -> HttpResponse:
 
 
 def _list_authors_to_follow(excluded_ids: set[str]) -> list[Author]:
-    """Lists the newest tweets' authors whom the visitor does not follow yet.
+    """Lists the newest tweets' authors whom the visitor does not follow yet, and who have not left.
 
     They fill the page on a site that has too few follows for suggestions.
     """
@@ -68,4 +69,7 @@ def _list_authors_to_follow(excluded_ids: set[str]) -> list[Author]:
     skipped_ids = excluded_ids | {follow["following_id"] for follow in follows}
     newest = tweets.list_public(limit=MAX_LIMIT)["tweets"]
     authors = {tweet["user_id"]: tweet["author"] for tweet in newest if tweet["author"]}
-    return [author for id, author in authors.items() if id not in skipped_ids]
+    ids = [id for id in authors if id not in skipped_ids]
+    profiles = accounts.look_up_profiles(ids)["users"] if ids else []
+    present_ids = {profile["id"] for profile in without_leavers(profiles)}
+    return [author for id, author in authors.items() if id in present_ids]
