@@ -7,7 +7,7 @@ hanging disk costs one thread and its connections, however often the page is loa
 import logging
 import threading
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from django.db import connections
 
@@ -22,9 +22,14 @@ _MAX_RESULT_AGE_SECONDS = 60.0
 
 
 @dataclass(frozen=True)
+class Problem:
+    extent: str  # a sentence with the size of the problem, or ""
+    lines: list[str] = field(default_factory=list)  # as `doctor` would print them
+
+
+@dataclass(frozen=True)
 class Health:
-    # For each symptom, the lines that `doctor` would print.
-    problems: dict[Symptom, list[str]]
+    problems: dict[Symptom, Problem]
     is_complete: bool  # False while a check is still running
 
     @property
@@ -35,7 +40,7 @@ class Health:
 class _Run(threading.Thread):
     def __init__(self) -> None:
         super().__init__(name="health", daemon=True)
-        self.problems: list[tuple[Symptom, str]] = []
+        self.problems: list[tuple[Symptom, str, str]] = []  # each with its extent and its line
         self.started_at = time.monotonic()
         self.finished_at = float("inf")
 
@@ -46,10 +51,11 @@ class _Run(threading.Thread):
 
             for finding in find_problems():
                 line = f"{finding.component}: {finding.text} → {finding.remedy}"
-                self.problems.append((finding.symptom or Symptom.FAILED_CHECK, line))
+                symptom = finding.symptom or Symptom.FAILED_CHECK
+                self.problems.append((symptom, finding.extent, line))
         except Exception:
             log.exception("the checks of the site's health failed")
-            self.problems.append((Symptom.FAILED_CHECK, "the site's log has the error"))
+            self.problems.append((Symptom.FAILED_CHECK, "", "the site's log has the error"))
         finally:
             self.finished_at = time.monotonic()
             connections.close_all()
@@ -73,7 +79,7 @@ def read_health() -> Health:
     with _lock:
         if is_complete and _unread_run is run:
             _unread_run = None
-    problems: dict[Symptom, list[str]] = {}
-    for symptom, line in run.problems.copy():
-        problems.setdefault(symptom, []).append(line)
+    problems: dict[Symptom, Problem] = {}
+    for symptom, extent, line in run.problems.copy():
+        problems.setdefault(symptom, Problem(extent)).lines.append(line)
     return Health(problems, is_complete)

@@ -8,6 +8,7 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from django.template.response import TemplateResponse
 from django.views.decorators.http import require_http_methods
 
+from accounts.mail import lateness, texts
 from accounts.mail.broadcast import format_text
 from accounts.models import User
 from accounts.selectors.broadcasts import select_mailed, select_notified
@@ -38,4 +39,6 @@ def notify_everybody(request: HttpRequest, tweet_id: str) -> HttpResponse:
         raise PermissionDenied from None
     except ServiceError as error:
         context["refusal"] = error.message
+    if texts.can_send() and (num_late := lateness.count_late()):
+        context["late_mails"] = lateness.format_late(num_late)
     return TemplateResponse(request, "admin/accounts/notify_everybody.html", context)

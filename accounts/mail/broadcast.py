@@ -1,7 +1,10 @@
 """The mail of *Notify everybody*. It is the only one with the text of a tweet."""
 
 from collections.abc import Callable
+from datetime import UTC
 from functools import partial
+
+from django.utils import dateformat
 
 from accounts.mail import texts
 from accounts.mail.delivery import Outcome
@@ -35,6 +38,8 @@ def prepare(mail: QueuedMail) -> Callable[[], Outcome] | None:
         email=user.email,
         username=user.username,
         author=author.username,
+        # The mail may arrive days later, when "tonight" means another night.
+        time=dateformat.format(tweet.created_at.astimezone(UTC), r"l, j F Y, \a\t H:i e"),
         text=format_text(tweet),
         tweet_id=str(tweet.id),
         unsubscribe_url=make_unsubscribe_url(user.id, BROADCASTS),

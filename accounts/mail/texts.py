@@ -225,7 +225,7 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
     ),
     "broadcast": (
         "A post for everybody on {site}, from @{author}",
-        "@{author} wrote:",
+        "@{author} wrote on {time}:",
         "{text}",
         "Open the post: {url}/t/{tweet_id}",
         "A moderator has notified all members of this post. Stop such e-mails:\n{unsubscribe_url}",

@@ -21,6 +21,8 @@ class Finding:
     is_warning: bool = False  # True if the operator may have intended this state
     # The admin's words for it, if they differ from those of its check in `from_site.py`
     symptom: Symptom | None = field(default=None, compare=False)
+    # A sentence that tells the admin how large the problem is
+    extent: str = field(default="", compare=False)
 
     @property
     def is_problem(self) -> bool:

@@ -7,15 +7,15 @@ of the queued mails shows whether sending works.
 import smtplib
 from collections.abc import Iterator
 from contextlib import suppress
-from datetime import timedelta
+from dataclasses import replace
 
 from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.db import Error
 from django.utils import timezone
 
-from accounts.mail import delivery, dropped, quotas, texts
-from accounts.models import DroppedMails, QueuedMail, ResetRequest
+from accounts.mail import delivery, dropped, lateness, quotas, texts
+from accounts.models import DroppedMails, QueuedMail
 from common.addresses import is_loopback
 from common.errors import one_line
 from common.mail_checks import check_login, check_sender
@@ -26,8 +26,6 @@ from upkeep.doctor.findings import Finding
 from upkeep.program import COMMANDS, mention
 from upkeep.symptoms import Symptom
 
-_LATE_MINUTES = 15
-_MAX_COUNT = 1000  # no query reads more rows
 # A few refusals are normal, because people mistype their addresses.
 _MIN_REFUSALS_FOR_WARNING = 5
 _SERVER_REMEDY = (
@@ -122,12 +120,13 @@ def _find_waiting_recipient() -> str | None:
 
 def check_mail_queue() -> Iterator[Finding]:
     """Reports late and dropped mails. It makes four bounded queries, and asks no mail server."""
-    late_count = _count_late()
+    late_count = lateness.count_late()
     expired_count = _count_dropped(DroppedMails.Cause.EXPIRED)
     refused_count = _count_dropped(DroppedMails.Cause.REFUSED)
     if late_count:
-        text = f"e-mails that have waited for over {_LATE_MINUTES} minutes"
-        yield _report_count(text, late_count, _SERVER_REMEDY, Symptom.LATE_MAILS)
+        text = f"e-mails that have waited for over {lateness.LATE_MINUTES} minutes"
+        finding = _report_count(text, late_count, _SERVER_REMEDY, Symptom.LATE_MAILS)
+        yield replace(finding, extent=lateness.format_late(late_count))
     else:
         yield Finding("mail", f"sent as {settings.DEFAULT_FROM_EMAIL}, none is late")
 
@@ -140,21 +139,14 @@ def check_mail_queue() -> Iterator[Finding]:
         yield _report_count(f"{text}, because they were refused", refused_count, remedy)
 
 
-def _count_late() -> int:
-    since = timezone.now() - timedelta(minutes=_LATE_MINUTES)
-    mails = QueuedMail.objects.filter(created_at__lt=since).order_by("created_at")
-    requests = ResetRequest.objects.filter(asked_at__lt=since)
-    return mails[:_MAX_COUNT].count() + requests[:_MAX_COUNT].count()
-
-
 def _count_dropped(cause: DroppedMails.Cause) -> int:
     since = timezone.now() - dropped.RECORD_RETENTION
     records = DroppedMails.objects.filter(cause=cause, dropped_at__gt=since).order_by("dropped_at")
-    return sum(records.values_list("count", flat=True)[:_MAX_COUNT])
+    return sum(records.values_list("count", flat=True)[: lateness.MAX_COUNT])
 
 
 def _report_count(
     text: str, count: int, remedy: str, symptom: Symptom = Symptom.DROPPED_MAILS
 ) -> Finding:
-    number = str(count) if count < _MAX_COUNT else f"{_MAX_COUNT} or more"
+    number = lateness.format_count(count)
     return Finding("mail", f"{text}: {number}", remedy, is_warning=bool(remedy), symptom=symptom)

@@ -1,12 +1,13 @@
 """A moderator notifies all members of a members-only site of a tweet."""
 
 import re
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from itertools import pairwise
 
 import pika
 import pytest
 from django.conf import settings as site
+from django.contrib.auth.models import Permission
 from django.core.management import call_command
 from django.db import connection
 from django.test import Client
@@ -27,6 +28,7 @@ from tests.support.features.push import push_service  # noqa: F401 fixture
 from tests.support.features.tweets import write
 from tests.support.visitors.third_party import app_of
 from tweets import services as tweets
+from tweets.models import Tweet
 
 
 @pytest.fixture(autouse=True)
@@ -99,8 +101,31 @@ def test_a_member_gets_a_notification_and_a_mail(admin, news, alice, notified):
     assert [item["type"] for item in app_of(alice).get("notifications")] == ["status"]
     [(address, text)] = deliver_now().items()
     assert address == alice.email
-    assert "@founder wrote:\n\nThe regatta is on {Saturday}." in text
+    assert re.search(r"@founder wrote on .+ UTC:\n\nThe regatta is on \{Saturday\}\.", text)
     assert f"https://club.example/t/{news.id}" in text
+
+
+def test_a_late_mail_names_the_time_of_its_post(admin, news, alice):
+    Tweet.objects.update(created_at=datetime(2026, 3, 7, 16, 5, tzinfo=UTC))
+
+    notify(admin, news)
+
+    assert "@founder wrote on Saturday, 7 March 2026, at 16:05 UTC:" in deliver_now()[alice.email]
+
+
+@pytest.mark.parametrize(("minutes", "is_late"), [(14, False), (16, True)])
+def test_the_page_tells_a_moderator_of_late_mails(client, alice, bob, minutes, is_late):
+    moderator = UserFactory.create(is_staff=True)
+    moderator.user_permissions.add(Permission.objects.get(codename="view_case"))
+    client.force_login(moderator)
+    first, second = write(moderator, "No training tonight."), write(moderator, "Nor tomorrow.")
+    notify(client, first)
+    QueuedMail.objects.update(created_at=timezone.now() - timedelta(minutes=minutes))
+
+    pages = [client.get(f"/admin/notify/{tweet.id}/").text for tweet in (first, second)]
+
+    warning = "2 e-mails have waited for over 15 minutes."
+    assert [warning in page for page in pages] == [is_late, is_late]
 
 
 def test_a_bell_adds_no_second_notification(admin, founder, sign_in, alice, notified):

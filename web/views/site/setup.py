@@ -21,6 +21,7 @@ class Step(NamedTuple):
 class Checklist(NamedTuple):
     steps: list[Step]  # empty once the checklist has ended
     sends_email: bool = False
+    has_late_mails: bool = False
 
 
 def find_checklist(request: Request) -> Checklist | None:
@@ -33,7 +34,8 @@ def find_checklist(request: Request) -> Checklist | None:
         return Checklist([])
     except Unavailable:
         return None
-    return Checklist(_list_steps(setup["steps"]) if setup["steps"] else [], setup["sends_email"])
+    steps = _list_steps(setup["steps"]) if setup["steps"] else []
+    return Checklist(steps, setup["sends_email"], setup.get("has_late_mails", False))
 
 
 @signed_in

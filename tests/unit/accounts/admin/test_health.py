@@ -118,6 +118,15 @@ def test_a_solved_problem_is_gone_at_once(browser: Client) -> None:
     assert read_symptoms(browser) == []
 
 
+def test_the_number_of_late_mails_is_in_plain_sight(browser: Client) -> None:
+    delay_mail()
+    delay_mail()
+
+    unfolded_text = browser.get("/admin/").text.partition("Details for your operator")[0]
+
+    assert "2 e-mails have waited for over 15 minutes." in unfolded_text
+
+
 def test_it_names_little_space(browser: Client, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(storage, "_MIN_FREE_BYTES", 2**70)
 

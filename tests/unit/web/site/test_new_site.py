@@ -1,10 +1,13 @@
 """The pages of a site that has only its administrator."""
 
+from datetime import timedelta
+
 import pytest
 from django.test import Client
+from django.utils import timezone
 from pytest_django import Settings
 
-from accounts.models import Invitation, SitePage, SiteProfile, User
+from accounts.models import Invitation, QueuedMail, SitePage, SiteProfile, User
 from tests.unit.web.conftest import Visit
 
 CHECKLIST = "Set up your site"
@@ -23,6 +26,17 @@ def test_the_checklist_follows_the_rows_and_ends(superuser: Client) -> None:
     User.objects.update(num_tweets=1)
     assert CHECKLIST not in superuser.get("/home").text
     assert superuser.cookies["setup"].value == ""  # so later pages make no call
+
+
+def test_the_checklist_says_when_mails_are_late(superuser: Client, settings: Settings) -> None:
+    settings.DEFAULT_FROM_EMAIL = "club@example.com"
+    assert "E-mail is set up." in superuser.get("/home").text
+
+    QueuedMail.objects.create(kind="registered", created_at=timezone.now() - timedelta(hours=2))
+
+    page = superuser.get("/home").text
+    assert "E-mail is set up." not in page
+    assert "E-mails are late." in page
 
 
 def test_a_dismissed_checklist_stays_away_in_other_browsers(

@@ -1,0 +1,27 @@
+"""Counts the mails that are overdue, for `doctor` and for the pages that warn of them."""
+
+from datetime import timedelta
+
+from django.utils import timezone
+
+from accounts.models import QueuedMail, ResetRequest
+
+LATE_MINUTES = 15
+MAX_COUNT = 1000  # no query reads more rows
+
+
+def count_late() -> int:
+    """Counts a broadcast's mail as waiting from its planned turn, which is its `created_at`."""
+    since = timezone.now() - timedelta(minutes=LATE_MINUTES)
+    mails = QueuedMail.objects.filter(created_at__lt=since).order_by("created_at")
+    requests = ResetRequest.objects.filter(asked_at__lt=since)
+    return mails[:MAX_COUNT].count() + requests[:MAX_COUNT].count()
+
+
+def format_count(count: int) -> str:
+    return str(count) if count < MAX_COUNT else f"{MAX_COUNT} or more"
+
+
+def format_late(count: int) -> str:
+    subject = "1 e-mail has" if count == 1 else f"{format_count(count)} e-mails have"
+    return f"{subject} waited for over {LATE_MINUTES} minutes."
