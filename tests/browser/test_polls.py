@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.test_uploading import allow_refusals
 from tests.support.visitors.browsing import OpenBrowser
 from tests.support.visitors.composing import choose_audience
 
@@ -79,3 +80,34 @@ def test_a_date_is_found_with_names_and_a_changed_vote(
     page.get_by_role("link", name="Back").click()
     poll.get_by_role("button", name="Withdraw vote").click()
     expect(poll).to_contain_text("0 voters")
+
+
+def test_a_further_date_and_a_new_text_reach_a_voter_who_keeps_the_vote(
+    open_browser: OpenBrowser,
+) -> None:
+    alice, bob = open_browser().register(), open_browser().register()
+    alice.page.goto("/home")
+    form = alice.page.locator("form.composer")
+    form.locator("[name=content]").fill("When?")
+    form.get_by_title("Poll").click()
+    form.get_by_label("Option 1", exact=True).fill("May 1")
+    form.get_by_label("Option 2").fill("May 2")
+    form.get_by_label("Show who voted").check()
+    form.get_by_role("button", name="Post", exact=True).click()
+    expect(form.get_by_label("Option 2")).to_have_value("")
+    for visitor in (alice, bob):
+        visitor.page.goto(f"/@{alice.username}")
+    bob.page.locator("div.poll").get_by_text("May 2").click()
+    expect(alice.page.locator("div.poll b")).to_have_text(["0%", "100%"], timeout=LIVE)
+
+    alice.tweet("When?").get_by_label("More").click()
+    alice.tweet("When?").get_by_role("link", name="Edit").click()
+    dialog = alice.page.locator("#dialog")
+    dialog.get_by_label("Text", exact=True).fill("When do we row?")
+    dialog.get_by_label("Option 3").fill("May 3")
+    dialog.get_by_role("button", name="Save").click()
+    dialog.get_by_label("Keep the votes").check()
+    dialog.get_by_role("button", name="Save").click()
+
+    expect(bob.page.locator("div.poll b")).to_have_text(["0%", "100%", "0%"], timeout=LIVE)
+    allow_refusals(alice)
