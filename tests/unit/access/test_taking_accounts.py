@@ -66,7 +66,7 @@ class Story:
             lambda: self.use_mailbox("thief"),
             lambda: emails.dismiss_email_notice(user_id=self.user_id),
             self.let_stranger_try,
-            self.let_administrator_act,
+            *[self.let_administrator_act] * 2,
             self.pass_time,
         ]
         self.random.choice(actions)()
@@ -139,7 +139,9 @@ class Story:
 
     def let_administrator_act(self) -> None:
         account, maker = {"user_id": self.user_id}, self.administrator
-        action = self.random.choice(["change", "mistype", "trust", "factors", "link"])
+        action = self.random.choice(["change", "mistype", "factors", "link"])
+        if self.user.email == ADMINISTRATORS and self.random.random() < 0.5:
+            action = "trust"  # nobody vouches for the stranger's mailbox
         with suppress(ServiceError):
             if action in ("change", "mistype"):
                 email = ADMINISTRATORS if action == "change" else MISTYPED
@@ -150,10 +152,8 @@ class Story:
             elif action == "link":
                 link = make_password_link(**account, maker=maker)
                 Client().post("/forgot", {"link": link, "new_password": PASSWORD})
-            elif self.user.email == ADMINISTRATORS:
-                emails.trust_email(**account, by_superuser=True, maker=maker.username)
             else:
-                return  # nobody vouches for the stranger's mailbox
+                emails.trust_email(**account, by_superuser=True, maker=maker.username)
             self.num_interventions += 1
         assert not self.use_mailbox("admin")
 
