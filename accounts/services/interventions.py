@@ -3,6 +3,7 @@
 from django.utils import timezone
 
 from accounts.models import Intervention, User
+from accounts.services.moderation_log import publish_log_entry
 from common.times import format_time
 
 
@@ -11,3 +12,8 @@ def record_intervention(user: User, kind: Intervention, *, maker: str) -> None:
     record = {"kind": str(kind), "maker": maker, "made_at": format_time(timezone.now())}
     user.interventions = [*(user.interventions or ()), record | {"epoch": user.session_epoch}]
     user.save(update_fields=["interventions"])
+    log_access_change(kind.label.lower(), user, maker=maker)
+
+
+def log_access_change(detail: str, user: User, *, maker: str) -> None:
+    publish_log_entry("change_access", detail, user_id=user.id, moderator=maker)

@@ -15,6 +15,7 @@ from accounts.selectors.auth.identities import has_user
 from accounts.services.admission import withdraw_unauthorized_invitations
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.mailing import warn_owner
+from accounts.services.moderation_log import publish_log_entry
 from common.database.transactions import atomic, lock
 from common.errors import Conflict, Unauthenticated
 from common.permissions import MODERATORS_GROUP
@@ -156,6 +157,8 @@ def _give_role(user: User, identity: Identity) -> None:
         user.is_staff = identity.gave_staff = True
         user.save(update_fields=["is_staff"])
         log.info("single sign-on made user %s a moderator", user.id)
+        warn_owner("role_moderator", user)
+        _log_role("from Member to Moderator", user)
 
 
 def _take_back_role(user: User, identity: Identity) -> None:
@@ -166,6 +169,11 @@ def _take_back_role(user: User, identity: Identity) -> None:
     if identity.gave_staff and not user.is_superuser:
         user.is_staff = False
         user.save(update_fields=["is_staff"])
+        _log_role("from Moderator to Member", user)
     identity.gave_staff = identity.gave_group = False
     withdraw_unauthorized_invitations()
     log.info("single sign-on took back the role of user %s", user.id)
+
+
+def _log_role(detail: str, user: User) -> None:
+    publish_log_entry("set_role", detail, user_id=user.id, moderator="single sign-on")

@@ -15,7 +15,7 @@ from tests.unit.web.conftest import Visit
 from web import urls
 
 OPEN = {
-    "about/rules", "about/privacy", "about/contact", "release", "unsubscribe",
+    "about/rules", "about/privacy", "about/contact", "reclaim", "release", "unsubscribe",
     "help", "help/<slug:topic>",
     "", "about", "about/design", "explore", "forgot", "login", "logout", "settings",
     "settings/theme", "sidebar", "signup", "avatars/<int:user_id>.svg", "t/<tweet:tweet_id>",

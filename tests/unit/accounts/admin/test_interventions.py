@@ -12,6 +12,7 @@ from accounts import services
 from accounts.models import EmailState, User
 from accounts.selectors.own_data import OWN_DATA
 from common.times import format_time
+from moderation.models import LogEntry
 from tests.support.factories import PASSWORD
 from tests.support.features.factors import enrol
 from tests.support.features.mailbox import deliver
@@ -56,7 +57,7 @@ def ask_for_link(api: APIClient, member: User) -> str:
         (remove_factors, "removed_factors", "@founder removed the second factors"),
     ],
 )
-def test_the_record_outlasts_the_notice_on_home(browser, alice, act, kind, notice) -> None:
+def test_the_record_outlasts_the_notice_on_home(browser, alice, drain, act, kind, notice) -> None:
     act(browser, alice)
     phone = Client()
 
@@ -68,6 +69,8 @@ def test_the_record_outlasts_the_notice_on_home(browser, alice, act, kind, notic
     assert notice in phone.get("/settings/sessions").text
     [profile] = OWN_DATA["profile"].serialize([User.objects.get(id=alice.id)])
     assert [record["kind"] for record in profile["interventions"]] == [kind]
+    drain()
+    assert LogEntry.objects.get(moderator="founder").detail == kind.replace("_", " ")
 
 
 def test_a_thief_loses_the_password_and_gets_no_link_by_mail(

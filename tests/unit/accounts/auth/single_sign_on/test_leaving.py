@@ -1,5 +1,7 @@
 """The moderators' role and the sessions last as long as the provider vouches for the person."""
 
+from collections.abc import Callable
+
 import pytest
 from django.contrib.auth.models import Group
 from django.test import Client
@@ -11,6 +13,7 @@ from accounts.models import (
     User,
 )
 from common.permissions import MODERATORS_GROUP
+from moderation.models import LogEntry
 from tests.support.servers.loopback_sites import respond
 from tests.support.servers.small_provider import SmallProvider
 from tests.support.visitors.third_party import app_of
@@ -28,7 +31,7 @@ def _moderators(settings: Settings, provider: SmallProvider) -> None:
 
 
 @pytest.mark.usefixtures("each_provider")
-def test_the_role_follows_the_groups(provider: SmallProvider) -> None:
+def test_the_role_follows_the_groups(provider: SmallProvider, drain: Callable[[], None]) -> None:
     browser = join(provider, groups=["teachers"])
     user = User.objects.get()
     assert (user.is_moderator, user.is_superuser) == (True, False)
@@ -40,6 +43,12 @@ def test_the_role_follows_the_groups(provider: SmallProvider) -> None:
     assert browser.get("/admin/").status_code == 302
     assert not user.groups.exists()
     assert not Invitation.objects.exists()
+    drain()
+    entries = LogEntry.objects.filter(moderator="single sign-on").order_by("id")
+    assert [entry.detail for entry in entries] == [
+        "from Member to Moderator",
+        "from Moderator to Member",
+    ]
 
 
 @pytest.mark.parametrize("is_staff", [False, True])
