@@ -52,3 +52,11 @@ def reset_factors(*, by_superuser: bool, is_own_account: bool) -> Decision:
     if by_superuser and is_own_account:
         return Forbidden("this is your own account; use its settings")
     return by_superuser or Forbidden("only administrators remove second factors")
+
+
+@Rule
+def act_for_former_member(*, by_superuser: bool, is_former: bool) -> Decision:
+    """Everybody else exports and deletes their own account, with their password."""
+    if not by_superuser:
+        return Forbidden("only administrators delete an account or send its data")
+    return is_former or Conflict("this member has not left and is not suspended")

@@ -1,7 +1,7 @@
 """Admin pages for users and follows.
 
 Changes that publish events go through `services`.
-Staff can suspend accounts but cannot delete them: see `manage.py delete_account`.
+Django's own deletion is off: see `accounts.admin.former_members`.
 """
 
 from collections.abc import Callable
@@ -21,6 +21,7 @@ from accounts import permissions, selectors, services
 from accounts.admin.admission import warn_of_withdrawn_invitations
 from accounts.admin.email_change import ChangeEmail
 from accounts.admin.factor_reset import ResetFactors
+from accounts.admin.former_members import DeleteAccount
 from accounts.admin.leaving import MarkAsLeft, Readmit, mark_selected_as_left
 from accounts.admin.member_tasks import MemberTask
 from accounts.admin.password_link import MakePasswordLink
@@ -45,6 +46,7 @@ TASKS: tuple[type[MemberTask], ...] = (
     ResetFactors,
     MarkAsLeft,
     Readmit,
+    DeleteAccount,
 )
 
 _SUMMARY_FIELDS = (

@@ -90,7 +90,7 @@ class StaffAdministered(Event):
     id: int  # the id of the log entry
     user_id: int | None = None  # the affected member, if there is one
     moderator: str  # a username
-    kind: str  # mark_as_left, readmit, set_role or notify_everybody
+    kind: str  # such as mark_as_left, readmit, delete_account, set_role or notify_everybody
     detail: str = ""
     at: datetime
 

@@ -198,6 +198,9 @@ accounts.make_one_more_list  num_lists=3 limit=3                      invalid
 accounts.add_one_more_member num_members=2 limit=3                    allowed
 accounts.add_one_more_member num_members=3 limit=3                    invalid
 
+accounts.act_for_former_member by_superuser=yes is_former=yes         allowed
+accounts.act_for_former_member by_superuser=yes is_former=no          conflict
+accounts.act_for_former_member by_superuser=no is_former=yes          forbidden
 accounts.grant_privileges    by_superuser=yes                         allowed
 accounts.grant_privileges    by_superuser=no                          forbidden
 accounts.manage              by_superuser=yes target_is_staff=yes     allowed
