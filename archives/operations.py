@@ -5,13 +5,13 @@ from django.http import HttpRequest, HttpResponseBase
 from archives import reading, selectors, serializers, views
 from archives.models import UNFINISHED_STATES, Job, Kind, State
 from archives.serializers import serialize_job
-from archives.services import starting
+from archives.services import mailed_exports, starting
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, format_cursor, read_cursor
 from common.idempotency import key_header
 from common.ids import created_at, require_id
 from common.limits.periods import JOB_RETENTION
 from grpc_services.domain.confirmed_email import check_may_post
-from operations.declaring import Json, SignedIn, operation
+from operations.declaring import Json, NoToken, SignedIn, operation
 
 _IDEMPOTENCY_HEADER = key_header(
     "A request repeated with the same key starts no second job and gets the first "
@@ -186,3 +186,22 @@ def list_problems(
         for problem in page.items
     ]
     return {"problems": problems, "next": format_cursor(page.next)}
+
+
+@operation("POST", internal=True, body=serializers.MailedExportBody)
+def start_mailed_export(caller: NoToken, link: str) -> None:
+    """Starts the export of a link that an administrator had mailed."""
+    mailed_exports.start_export(link)
+
+
+@operation("POST", internal=True, body=serializers.MailedExportBody)
+def find_mailed_export(caller: NoToken, link: str) -> Json:
+    """Returns the export of a mailed link. `job` is null until it is started."""
+    job = mailed_exports.find_export(link)
+    return {"job": job and serialize_job(job)}
+
+
+def send_mailed_export(request: HttpRequest, link: str) -> HttpResponseBase:
+    """Serves the download of a mailed link for gateways."""
+    job = find_mailed_export(link)["job"]
+    return views.send(request, [job] if job else [])

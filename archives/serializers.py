@@ -22,6 +22,10 @@ class ExportBody(StrictSerializer):
     password = OwnPasswordField()
 
 
+class MailedExportBody(StrictSerializer):
+    link = TextField(help_text="the value of `link` in the mailed URL")
+
+
 class ImportBody(StrictSerializer):
     file = FileField(
         max_bytes=MAX_ARCHIVE_BYTES,

@@ -38,3 +38,15 @@ class DeleteAccount(_FormerMemberTask):
         message = f"@{self.member} is deleted. Their posts and pictures are being removed."
         self.model_admin.message_user(self.request, message)
         return redirect("admin:accounts_user_changelist")
+
+
+class SendData(_FormerMemberTask):
+    name, label = "send_data", "Send their data"
+
+    def check(self) -> None:
+        former_members.check_may_send_data(self.member, maker=self.actor)
+
+    def perform(self, values: dict[str, Any]) -> HttpResponse:
+        former_members.send_data(user_id=self.member.id, maker=self.actor)
+        self.log("Sent a link to their data.")
+        return self.finish(f"The link is being e-mailed to @{self.member}.")

@@ -21,7 +21,7 @@ from accounts import permissions, selectors, services
 from accounts.admin.admission import warn_of_withdrawn_invitations
 from accounts.admin.email_change import ChangeEmail
 from accounts.admin.factor_reset import ResetFactors
-from accounts.admin.former_members import DeleteAccount
+from accounts.admin.former_members import DeleteAccount, SendData
 from accounts.admin.leaving import MarkAsLeft, Readmit, mark_selected_as_left
 from accounts.admin.member_tasks import MemberTask
 from accounts.admin.password_link import MakePasswordLink
@@ -46,6 +46,7 @@ TASKS: tuple[type[MemberTask], ...] = (
     ResetFactors,
     MarkAsLeft,
     Readmit,
+    SendData,
     DeleteAccount,
 )
 

@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 # These mails go to the other administrators. Their `QueuedMail.username` fills `{member}`.
 ADMIN_ADDED, ADMIN_REMOVED = "admin_added", "admin_removed"
+DATA_LINK = "data_link"
 
 _ROLE_SUBJECT = "Your role on {site} has changed"
 _OPEN_ADMIN_TEXT = "Your settings have the link to the admin: {url}/settings"
@@ -22,6 +23,14 @@ MEMBERSHIP_TEXTS: Mapping[str, tuple[str, ...]] = {
         "You are a member of {site} again",
         "The account @{username} was readmitted, and can log in again: {url}/login",
         "If you did not ask for this, write to us: {url}/about/contact",
+    ),
+    DATA_LINK: (
+        "Your data from {site}",
+        "An administrator has sent you this link to the data of @{username}. Download your "
+        "archive within seven days. You do not need to log in:",
+        "{url}/your-data?link={link}",
+        "Do not pass the link on, because the archive contains your direct messages.",
+        _QUESTIONS_TEXT,
     ),
     "role_member": (
         _ROLE_SUBJECT,

@@ -1,11 +1,16 @@
 """What administrators do for an account that has left or is suspended, and so cannot log in."""
 
+from django.conf import settings
+
 from accounts import permissions
+from accounts.mail import texts
+from accounts.mail.membership_texts import DATA_LINK
 from accounts.models import User
+from accounts.services.mailing import warn_owner
 from accounts.services.moderation_log import publish_log_entry
 from accounts.services.users import delete_user
 from common.database.transactions import atomic
-from common.errors import Invalid, no_such
+from common.errors import Conflict, Invalid, no_such
 
 
 def check_former(user: User, *, maker: User) -> None:
@@ -23,6 +28,28 @@ def delete_former_member(*, user_id: int, username: str, maker: User, reason: st
             raise Invalid.of_field("username", "is not the username of this account")
         delete_user(user_id=user_id)
         publish_log_entry("delete_account", reason, user_id=user_id, moderator=maker.username)
+
+
+def check_may_send_data(user: User, *, maker: User) -> None:
+    """Refuses an untrusted address, which may be a stranger's or an administrator's."""
+    check_former(user, maker=maker)
+    remedy = (
+        f"Ask the site's operator to run “{settings.PROGRAM} export_account {user.username} "
+        "FILE.zip”, and hand the file over once you are sure who is asking"
+    )
+    if not texts.can_send():
+        raise Conflict(f"this site sends no e-mail. {remedy}")
+    if not user.has_trusted_email:
+        raise Conflict(f"this address is not confirmed, so it may be somebody else's. {remedy}")
+
+
+def send_data(*, user_id: int, maker: User) -> None:
+    """Queues the mail with a link to an export: see `archives.services.mailed_exports`."""
+    with atomic("accounts"):
+        user = _lock(user_id)
+        check_may_send_data(user, maker=maker)
+        warn_owner(DATA_LINK, user)
+        publish_log_entry("send_data", user_id=user_id, moderator=maker.username)
 
 
 def _lock(user_id: int) -> User:

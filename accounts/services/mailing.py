@@ -15,7 +15,7 @@ from django.utils import timezone
 
 from accounts.mail import broadcast, dropped, pacing, texts
 from accounts.mail.delivery import Outcome
-from accounts.mail.membership_texts import ADMIN_ADDED, ADMIN_REMOVED
+from accounts.mail.membership_texts import ADMIN_ADDED, ADMIN_REMOVED, DATA_LINK
 from accounts.mail.quotas import QuotaExceeded
 from accounts.models import (
     BroadcastTurn,
@@ -31,6 +31,7 @@ from common import lifecycle
 from common.database.transactions import atomic, prune
 from common.errors import TooMany
 from common.http.throttling import count_ip_address, count_owner
+from common.tokens.export_links import make_export_link
 from common.tokens.unsubscribe_links import make_unsubscribe_url
 from messaging import periodic
 from messaging.watches import Now
@@ -172,6 +173,11 @@ def _send(mail: QueuedMail) -> Outcome:
         if user is None:
             return Outcome.DONE
         return texts.send(mail.kind, email=mail.email, username=user.username, member=mail.username)
+    if mail.kind == DATA_LINK:
+        if user is None or user.email != mail.email:
+            return Outcome.DONE
+        link = make_export_link(user.id, mail.email)
+        return texts.send(mail.kind, email=mail.email, username=user.username, link=link)
     if mail.kind in UNREAD_KINDS.values():
         return _send_unread(mail)
     if mail.kind == "changed" and (

@@ -36,14 +36,25 @@ def start_export(
 ) -> Job:
     """Starts an export and removes the previous export, so each user stores at most one."""
     job = _new_job(user_id, Kind.EXPORT, key)
-    job.file_name = f"{username}-{timezone.now():%Y-%m-%d}.zip"
     own_data.check_password(
         user_id=user_id, password=password, family=family, ip_address=ip_address
     )
+    return _replace_export(job, username)
+
+
+def start_mailed_export(job_id: int, *, user_id: int, username: str) -> None:
+    """Starts an export without a password. Its key makes two concurrent calls start one job."""
+    job = _new_job(user_id, Kind.EXPORT, f"mailed-{job_id}")
+    job.id = job_id
+    _replace_export(job, username)
+
+
+def _replace_export(job: Job, username: str) -> Job:
+    job.file_name = f"{username}-{timezone.now():%Y-%m-%d}.zip"
     with atomic("archives"):
         saved_job = _save(job)
         if saved_job is job:
-            remove(Job.objects.filter(user_id=user_id, kind=Kind.EXPORT).exclude(id=job.id))
+            remove(Job.objects.filter(user_id=job.user_id, kind=Kind.EXPORT).exclude(id=job.id))
     return saved_job
 
 

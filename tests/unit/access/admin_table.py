@@ -51,6 +51,8 @@ GET     /admin/accounts/user/<object_id>/readmit/           302     302    302  
 POST    /admin/accounts/user/<object_id>/readmit/           302     302    302    302        302
 GET     /admin/accounts/user/<object_id>/delete_account/    302     302    302    302        200
 POST    /admin/accounts/user/<object_id>/delete_account/    302     302    302    302        200
+GET     /admin/accounts/user/<object_id>/send_data/         302     302    302    302        200
+POST    /admin/accounts/user/<object_id>/send_data/         302     302    302    302        200
 GET     /admin/accounts/user/<object_id>/history/           302     302    302    302        200
 POST    /admin/accounts/user/<object_id>/history/           302     302    302    302        200
 GET     /admin/accounts/user/<object_id>/delete/            302     302    302    302        403

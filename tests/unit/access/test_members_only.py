@@ -37,7 +37,7 @@ OPEN_ROUTES = """
 /auth/edit /auth/password/new /terms /privacy-policy /login/code /login/passkey
 /reclaim /login/sso /login/sso/back /login/sso/account /login/sso/link /login/sso/out /unsubscribe
 /about/site.css /about/images/<kind>-<digest>.png /favicon.ico /robots.txt /help /help/<topic>
-/sw.js /avatars/<user_id>.svg /avatars/<user_id>.png /avatars/<user_id>/banner.png
+/sw.js /avatars/<user_id>.svg /avatars/<user_id>.png /avatars/<user_id>/banner.png /your-data
 
 /site /docs /schema /health /ready
 /users/register /users/login /users/login/suspended /users/refresh /users/logout /users/forgot
@@ -63,6 +63,7 @@ begin_sso read_sso_intent finish_sso get_sso_logout
 read_new_identity register_identity link_identity link_identity_by_mail reclaim_account
 release_email list_actions_suspended answer_action_suspended stop_mail stop_broadcast_mail
 register_app read_app_request issue_app_token open_app_session revoke_app_token register_by_app
+start_mailed_export find_mailed_export
 """
 
 

@@ -15,8 +15,8 @@ from tests.unit.web.conftest import Visit
 from web import urls
 
 OPEN = {
-    "about/rules", "about/privacy", "about/contact", "reclaim", "release", "unsubscribe",
-    "help", "help/<slug:topic>",
+    "about/rules", "about/privacy", "about/contact", "release", "unsubscribe",
+    "help", "help/<slug:topic>", "reclaim", "your-data",
     "", "about", "about/design", "explore", "forgot", "login", "logout", "settings",
     "settings/theme", "sidebar", "signup", "avatars/<int:user_id>.svg", "t/<tweet:tweet_id>",
     "tags/<str:tag>", "tags/<str:tag>/rss", "@<username:name>", "@<username:name>/replies",

@@ -1,0 +1,42 @@
+"""The mailed links that each open one export, for a person who cannot log in."""
+
+from typing import NamedTuple
+
+from django.core import signing
+from django.utils.crypto import salted_hmac
+
+from common.errors import Invalid
+from common.ids import new_id
+from common.limits.periods import JOB_RETENTION
+
+_SALT = "export_links"
+
+
+class ExportLink(NamedTuple):
+    user_id: int
+    job_id: int  # the id that the export gets when the recipient starts it
+    email_fingerprint: str
+
+    def is_for(self, email: str) -> bool:
+        return self.email_fingerprint == _fingerprint(email)
+
+
+def make_export_link(user_id: int, email: str) -> str:
+    return signing.dumps([user_id, new_id(), _fingerprint(email)], salt=_SALT)
+
+
+def read_export_link(link: str) -> ExportLink:
+    """Raises `Invalid`. A link expires before its job, so it cannot start a second export."""
+    try:
+        return ExportLink(*signing.loads(link, salt=_SALT, max_age=JOB_RETENTION))
+    except signing.BadSignature:
+        raise outdated_link_error() from None
+
+
+def outdated_link_error() -> Invalid:
+    return Invalid.of_field("link", "is no longer valid; ask an administrator for a new one")
+
+
+def _fingerprint(email: str) -> str:
+    """Hides the e-mail address, because proxies and browsers log links."""
+    return salted_hmac(_SALT, email.lower(), algorithm="sha256").hexdigest()[:24]
