@@ -17,7 +17,7 @@ class LinkForm(ReasonForm):
         required=False,
         help_text="The old password stops working at once, and no other link is mailed while yours "
         "is open. If the thief has changed the e-mail address or added a second factor, undo that "
-        "first.",
+        "next, and then make another link.",
     )
 
 

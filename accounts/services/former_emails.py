@@ -20,14 +20,19 @@ def keep_replaced_by_owner(user: User) -> None:
     """
     if earlier := find_reclaimable(user_id=user.id, email=user.new_email):
         select_later(earlier).delete()
+        earlier.delete()
     else:
         _keep(user, has_link=_may_reclaim(user))
 
 
 def keep_replaced_by_staff(user: User) -> None:
-    """Voids all links and makes none, because a former mailbox may be the thief's."""
-    FormerEmail.objects.filter(user_id=user.id).update(has_link=False)
+    void_reclaim_links(user)
     _keep(user, has_link=False)
+
+
+def void_reclaim_links(user: User) -> None:
+    """An administrator who helps the owner calls it, as a former mailbox may be the thief's."""
+    FormerEmail.objects.filter(user_id=user.id).update(has_link=False)
 
 
 def select_later(former: FormerEmail) -> QuerySet[FormerEmail]:

@@ -10,6 +10,7 @@ from accounts.mail import texts
 from accounts.models import Intervention, User
 from accounts.selectors.roles import select_administrators
 from accounts.services.auth.revocations import end_all_sessions
+from accounts.services.former_emails import void_reclaim_links
 from accounts.services.interventions import log_access_change, record_intervention
 from accounts.services.mailing import warn_owner
 from common.database.transactions import atomic
@@ -48,6 +49,7 @@ def make_password_link(*, user_id: int, maker: User, is_stolen: bool = False) ->
         user.password_links = [*(user.password_links or ()), record]
         if is_stolen:
             user.password, user.new_email = unknown_password, ""
+            void_reclaim_links(user)
         end_all_sessions(user, "password_links", "password", "new_email")
         log_access_change("made a password link", user, maker=maker.username)
         if is_stolen:

@@ -16,6 +16,7 @@ from accounts.models import FormerEmail, Identity, Move, User
 from accounts.oidc.claims import Claims
 from accounts.selectors.own_data import OWN_DATA
 from accounts.services import emails
+from accounts.services.auth.password_links import make_password_link
 from accounts.services.former_emails import prune_former_emails
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.features.factors import client_of, enrol
@@ -169,6 +170,24 @@ def test_an_administrators_change_voids_the_links_and_makes_none(dora: User) -> 
 
     assert "link=" not in deliver()[THIEFS]
     assert reclaim(link).status_code == 422
+
+
+def test_a_password_link_for_a_stolen_account_voids_the_links(dora: User) -> None:
+    link = steal()
+
+    maker = UserFactory.create(is_staff=True, is_superuser=True)
+    make_password_link(user_id=dora.id, maker=maker, is_stolen=True)
+
+    assert reclaim(link).status_code == 422
+
+
+def test_an_address_that_was_replaced_before_gets_its_full_14_days(dora: User) -> None:
+    change_address(change_address(sign_in(), "other@example.com")[0], OWN)
+    age(13)
+    link = steal()
+    age(2)
+
+    assert reclaim(link).url == "/login"
 
 
 def test_the_admin_and_the_export_know_the_former_address(dora: User) -> None:
