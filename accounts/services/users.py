@@ -5,6 +5,7 @@ from functools import partial
 from typing import Any, Unpack, cast
 
 from django.conf import settings
+from django.contrib.admin.models import LogEntry
 from django.utils import timezone
 
 from accounts import permissions
@@ -135,3 +136,7 @@ def forget_private_rows(user_id: int) -> None:
     LastUnreadMail.objects.filter(user_id=user_id).delete()
     Identity.objects.filter(user_id=user_id).delete()
     FormerUsername.objects.filter(user_id=user_id).update(user_id=None, username="")
+    # The admin's history repeats the username, and its reasons may describe the person.
+    LogEntry.objects.filter(
+        content_type__app_label="accounts", content_type__model="user", object_id=str(user_id)
+    ).delete()

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 
 import pytest
+from django.contrib.admin.models import LogEntry as HistoryEntry
 from django.test import Client
 
 from accounts.models import User
@@ -34,6 +35,18 @@ def test_it_deletes_the_account_and_logs_the_reason(
     entry = LogEntry.objects.get(step="delete_account")
     assert (entry.moderator, entry.user_id) == ("founder", alice.id)
     assert "Asked by letter" in browser.get("/admin/moderation/logentry/").text
+
+
+def test_it_deletes_the_history_that_names_the_account(
+    browser: Client, alice: User, bob: User
+) -> None:
+    for user in (alice, bob):
+        browser.post(f"{USERS}{user.id}/mark_as_left/", {"reason": "Moved away"})
+
+    browser.post(f"{USERS}{alice.id}/delete_account/", FORM, follow=True)
+
+    assert "alice" not in browser.get("/admin/").text
+    assert [entry.object_repr for entry in HistoryEntry.objects.all()] == ["bob"]
 
 
 @pytest.mark.parametrize(
