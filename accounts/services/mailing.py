@@ -174,7 +174,7 @@ def _send(mail: QueuedMail) -> Outcome:
             return Outcome.DONE
         return texts.send(mail.kind, email=mail.email, username=user.username, member=mail.username)
     if mail.kind == DATA_LINK:
-        if user is None or user.email != mail.email:
+        if user is None or user.email != mail.email or (user.is_active and not user.has_left):
             return Outcome.DONE
         link = make_export_link(user.id, mail.email)
         return texts.send(mail.kind, email=mail.email, username=user.username, link=link)

@@ -3,7 +3,7 @@
 from archives.models import Job, State
 from archives.services import starting
 from common.tokens.export_links import ExportLink, outdated_link_error, read_export_link
-from grpc_services.clients import own_data
+from grpc_services.clients import accounts, own_data
 
 
 def find_export(link: str) -> Job | None:
@@ -32,7 +32,13 @@ def _find_job(link: ExportLink) -> Job | None:
 
 
 def _get_username(link: ExportLink) -> str:
-    """Raises `Invalid` if the account is deleted or has another e-mail address."""
+    """Raises `Invalid` if the account is deleted, has another e-mail address or can log in again.
+
+    A member's export needs their password, so an old mail must not replace it.
+    """
+    unsuspended_user = accounts.get_users([link.user_id]).get(link.user_id)
+    if unsuspended_user and not unsuspended_user.left_at:
+        raise outdated_link_error()
     profiles = own_data.get_page("accounts", "profile", user_id=link.user_id).items
     if not profiles or not link.is_for(profiles[0]["email"]):
         raise outdated_link_error()

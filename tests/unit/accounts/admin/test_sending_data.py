@@ -11,9 +11,9 @@ from django.test import Client
 from pytest_django import Settings
 
 from accounts.models import User
-from accounts.services import delete_user, send_mails, suspend
-from accounts.services.leaving import mark_as_left
-from archives.models import Job
+from accounts.services import delete_user, restore, send_mails, suspend
+from accounts.services.leaving import mark_as_left, readmit
+from archives.models import Job, State
 from moderation.models import LogEntry
 from tests.support.features.jobs import make_export, run_jobs
 from tests.support.features.mailbox import deliver, link_in
@@ -102,6 +102,33 @@ def test_deleting_the_account_ends_the_link(alice: User, url: str) -> None:
     delete_user(user_id=alice.id)
 
     assert is_refused(url)
+
+
+@pytest.mark.parametrize(("end_access", "undo"), [(mark_as_left, readmit), (suspend, restore)])
+def test_a_member_who_can_log_in_again_has_no_link(
+    browser: Client, alice: User, end_access: Callable[..., object], undo: Callable[..., object]
+) -> None:
+    end_access(user_id=alice.id)
+    url = mail_link(browser, alice)
+    browser.post(f"{USERS}{alice.id}/send_data/")
+    mail.outbox.clear()
+
+    undo(user_id=alice.id)
+    send_mails()
+
+    assert is_refused(url)
+    assert not any("/your-data" in message.body for message in mail.outbox)
+
+
+def test_a_new_link_replaces_a_failed_export(browser: Client, alice: User, url: str) -> None:
+    Job.objects.update(state=State.FAILED, error="the disk is full")
+    assert "could not be made" in Client().get(url).text
+
+    new_url = mail_link(browser, alice)
+    Client().post(new_url)
+    run_jobs()
+
+    assert "Your archive is ready" in Client().get(new_url).text
 
 
 def test_a_link_does_not_open_a_later_export(browser: Client, alice: User, url: str) -> None:
