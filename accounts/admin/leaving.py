@@ -105,7 +105,8 @@ class Readmit(_MembershipTask):
         )
         if self.member.has_left:
             self.log("Readmitted.")
-        return self.finish(f"@{self.member} is a member again.")
+        caveat = "" if self.member.is_active else ", but is still suspended"
+        return self.finish(f"@{self.member} is a member again{caveat}.")
 
 
 @admin.action(description="Mark the selected members as left", permissions=["change"])

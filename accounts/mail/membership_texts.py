@@ -24,6 +24,12 @@ MEMBERSHIP_TEXTS: Mapping[str, tuple[str, ...]] = {
         "The account @{username} was readmitted, and can log in again: {url}/login",
         "If you did not ask for this, write to us: {url}/about/contact",
     ),
+    "readmitted_suspended": (
+        "You are a member of {site} again",
+        "The account @{username} was readmitted, but it is still suspended. Log in to read why, "
+        "and to appeal: {url}/login",
+        "If you did not ask for this, write to us: {url}/about/contact",
+    ),
     DATA_LINK: (
         "Your data from {site}",
         "An administrator has sent you this link to the data of @{username}. Download your "

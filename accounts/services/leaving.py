@@ -39,7 +39,7 @@ def readmit(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> 
         user = _lock(user_id, by_superuser=by_superuser)
         if user.has_left:
             User.objects.filter(id=user_id).update(left_at=None)
-            warn_owner("readmitted", user)
+            warn_owner("readmitted" if user.is_active else "readmitted_suspended", user)
             publish_log_entry("readmit", user_id=user_id, moderator=moderator)
 
 

@@ -69,6 +69,16 @@ def test_leaving_and_readmitting_are_logged_and_mailed_once(
     assert "can log in again" in welcome
 
 
+def test_readmitting_says_that_a_suspension_stays(browser: Client, alice: User) -> None:
+    mark_as_left(user_id=alice.id)
+    services.suspend(user_id=alice.id)
+
+    page = browser.post(f"{USERS}{alice.id}/readmit/", follow=True).text
+
+    assert "still suspended" in page
+    assert "still suspended" in read_mails(alice)[-1]
+
+
 def test_a_repeated_event_is_one_entry_and_no_decision_to_appeal(alice: User) -> None:
     mark_as_left(user_id=alice.id, moderator="mona", reason="Moved away")
     row = OutboxEvent.objects.get(routing_key="staff.administered")
