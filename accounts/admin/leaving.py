@@ -14,7 +14,7 @@ from accounts import permissions
 from accounts.admin.admission import warn_of_withdrawn_invitations
 from accounts.admin.member_tasks import MemberTask
 from accounts.mail import texts
-from accounts.models import Invitation, User
+from accounts.models import Invitation, SitePage, User
 from accounts.selectors.invitations import is_open
 from accounts.services import leaving
 from common.database.transactions import atomic
@@ -34,10 +34,13 @@ def _find_warnings(members: Sequence[User]) -> dict[str, Any]:
     """Returns the context of `leaving_warnings.html`."""
     usernames = [member.username for member in members]
     invitations = Invitation.objects.filter(is_open()).exclude(created_by__in=usernames)
+    unmailed = [user for user in members if not (texts.can_send() and user.has_trusted_email)]
     return {
         "num_invitations": invitations.count(),
         "is_open": settings.REGISTRATION == "open",
-        "unmailed": [user for user in members if not (texts.can_send() and user.has_trusted_email)],
+        "unmailed": unmailed,
+        "sends_mail": len(unmailed) < len(members),
+        "has_contact_page": SitePage.objects.filter(name=SitePage.Name.CONTACT).exists(),
         "deleting": _find_with_auto_deletion(members),
     }
 

@@ -7,7 +7,7 @@ from django.test import Client
 from pytest_django import Settings
 from selectolax.lexbor import LexborHTMLParser
 
-from accounts.models import User
+from accounts.models import SitePage, User
 from accounts.services.leaving import mark_as_left
 from moderation.models import LogEntry
 from tests.support.features.mailbox import deliver
@@ -82,3 +82,25 @@ def test_a_moderator_marks_only_members_without_a_role(founder: User, alice: Use
 
     assert "@founder: has a role; ask an administrator" in page
     assert list_leavers() == {"alice"}
+
+
+def test_it_says_who_gets_an_email(
+    browser: Client, alice: User, bob: User, settings: Settings
+) -> None:
+    settings.DEFAULT_FROM_EMAIL = "site@example.com"
+    User.objects.filter(id=bob.id).update(email_state="unconfirmed")
+
+    page = select(browser, alice, bob, index="0").text
+
+    assert "No e-mail can reach @bob," in page
+    assert "An e-mail tells the others" in page
+    assert "An e-mail tells" not in select(browser, bob, index="0").text
+
+
+def test_it_warns_until_the_site_has_a_contact_page(browser: Client, alice: User) -> None:
+    warning = "The contact page is not written yet"
+    assert warning in select(browser, alice, index="0").text
+
+    SitePage.objects.create(name=SitePage.Name.CONTACT, text="Write to board@example.com.")
+
+    assert warning not in select(browser, alice, index="0").text
