@@ -21,6 +21,9 @@ from common.database.transactions import atomic
 from common.errors import ServiceError, Unavailable
 from grpc_services.clients import own_data
 
+# The confirming form has a field for each member, and Django refuses a form with over 1,000 fields.
+MAX_SELECTED = 500
+
 
 class LeavingForm(forms.Form):
     reason = forms.CharField(
@@ -118,9 +121,13 @@ def mark_selected_as_left(
 ) -> HttpResponse | None:
     """Asks for one reason first. It skips the actor, whom selecting all would lock out."""
     others = queryset.filter(handle=None, left_at=None).exclude(id=cast(User, request.user).id)
-    members = list(others.order_by("username"))
+    members = list(others.order_by("username")[: MAX_SELECTED + 1])
     if not members:
         problem = "Nothing changed. Select other members of this site who have not left."
+        model_admin.message_user(request, problem, messages.ERROR)
+        return None
+    if len(members) > MAX_SELECTED:
+        problem = f"Nothing changed. Select at most {MAX_SELECTED} members at a time."
         model_admin.message_user(request, problem, messages.ERROR)
         return None
 
@@ -140,6 +147,7 @@ def mark_selected_as_left(
             model_admin.message_user(request, f"@{member}: {error.message}", messages.ERROR)
         else:
             num_marked += 1
-    model_admin.message_user(request, f"{num_marked} marked as left")
+    if num_marked:
+        model_admin.message_user(request, f"{num_marked} marked as left")
     warn_of_withdrawn_invitations(request, num_withdrawn)
     return None

@@ -3,10 +3,12 @@
 from collections.abc import Callable
 from typing import Any
 
+import pytest
 from django.test import Client
 from pytest_django import Settings
 from selectolax.lexbor import LexborHTMLParser
 
+from accounts.admin import leaving
 from accounts.models import SitePage, User
 from accounts.services.leaving import mark_as_left
 from moderation.models import LogEntry
@@ -104,3 +106,21 @@ def test_it_warns_until_the_site_has_a_contact_page(browser: Client, alice: User
     SitePage.objects.create(name=SitePage.Name.CONTACT, text="Write to board@example.com.")
 
     assert warning not in select(browser, alice, index="0").text
+
+
+def test_it_reports_no_success_if_everybody_is_refused(founder: User) -> None:
+    browser = Client()
+    browser.force_login(make_moderator("mona"))
+
+    assert "0 marked" not in select(browser, founder, reason="End of season").text
+
+
+def test_it_refuses_more_members_than_its_form_can_send_back(
+    browser: Client, alice: User, bob: User, settings: Settings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert leaving.MAX_SELECTED + 10 < settings.DATA_UPLOAD_MAX_NUMBER_FIELDS
+    monkeypatch.setattr(leaving, "MAX_SELECTED", 1)
+
+    page = select(browser, alice, index="0", select_across="1").text
+
+    assert "Nothing changed. Select at most 1 " in page
