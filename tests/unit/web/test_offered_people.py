@@ -1,6 +1,7 @@
 """The pages do not offer people who have left, because nobody can write to them or follow them."""
 
 import pytest
+from django.test import Client
 
 from accounts.models import User
 from accounts.services import follow
@@ -51,3 +52,18 @@ def test_the_search_still_finds_a_leaver(alice: User, bob: User, visit: Visit) -
     mark_as_left(user_id=bob.id)
 
     assert "has left" in visit(alice).get("/explore?q=bob").text
+
+
+def test_an_empty_search_for_recipients_names_the_reason(
+    alice: User, bob: User, visit: Visit
+) -> None:
+    mark_as_left(user_id=bob.id)
+
+    assert "who have left the site are not listed" in visit(alice).get("/messages/new?q=bob").text
+
+
+def test_the_help_leads_a_leaver_from_the_login_to_their_data(client: Client) -> None:
+    section = "if-you-have-left-or-are-suspended"
+
+    assert f"/help/your-data#{section}" in client.get("/help/logging-in").text
+    assert f'id="{section}"' in client.get("/help/your-data").text

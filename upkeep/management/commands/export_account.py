@@ -9,7 +9,7 @@ from archives.writing.archive import Archive
 
 
 class Command(BaseCommand):
-    help = "Writes an account's archive, for a person who is suspended and asks for their data."
+    help = "Writes an account's archive, for a person who has left or is suspended."
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
         parser.add_argument("username", help="the username of the account")
