@@ -8,7 +8,7 @@ class Symptom(Enum):
 
     LATE_MAILS = (
         "E-mails are late.",
-        "Members are waiting for them, perhaps for a link to a new password. Check at your mail "
+        "A member may be waiting, for example for a link to a new password. Check at your mail "
         "provider that the account works and that its quota is not used up. If both are fine, ask "
         "your operator to check the mail settings.",
     )
