@@ -55,6 +55,13 @@ def reset_factors(*, by_superuser: bool, is_own_account: bool) -> Decision:
 
 
 @Rule
+def change_identity(*, by_administrator: bool, is_own_account: bool) -> Decision:
+    if by_administrator and is_own_account:
+        return Forbidden("this is your own account; ask another administrator")
+    return by_administrator or Forbidden("only administrators link and unlink single sign-on")
+
+
+@Rule
 def act_for_former_member(*, by_superuser: bool, is_former: bool) -> Decision:
     """Everybody else exports and deletes their own account, with their password."""
     if not by_superuser:

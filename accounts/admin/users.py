@@ -25,6 +25,7 @@ from accounts.admin.former_members import DeleteAccount, SendData
 from accounts.admin.leaving import MarkAsLeft, Readmit, mark_selected_as_left
 from accounts.admin.member_tasks import MemberTask
 from accounts.admin.password_link import MakePasswordLink
+from accounts.admin.single_sign_on import LinkIdentity, UnlinkIdentity
 from accounts.admin.user_filters import RoleFilter, StateFilter
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, UserForm
 from accounts.mail import texts
@@ -44,6 +45,8 @@ TASKS: tuple[type[MemberTask], ...] = (
     MakePasswordLink,
     ChangeEmail,
     ResetFactors,
+    UnlinkIdentity,
+    LinkIdentity,
     MarkAsLeft,
     Readmit,
     SendData,

@@ -91,6 +91,12 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         "If the site has passwords, you can choose one here: {url}/forgot",
         "Otherwise write to us: {url}/about/contact",
     ),
+    "unlinked_by_staff": (
+        "Your account on {site} no longer uses single sign-on",
+        "An administrator unlinked @{username} from its log-in at your organization, and ended its "
+        "sessions.",
+        "If you did not ask for this, write to us: {url}/about/contact",
+    ),
     "registered": (
         "Confirm your address for {site}",
         "The account @{username} was registered with this address.",

@@ -55,6 +55,8 @@ class Intervention(models.TextChoices):
     TRUSTED_EMAIL = "trusted_email"
     REMOVED_FACTORS = "removed_factors"
     DISABLED_PASSWORD = "disabled_password"  # noqa: S105 the name of an action
+    UNLINKED_SSO = "unlinked_sso", "Unlinked single sign-on"
+    LINKED_SSO = "linked_sso", "Linked single sign-on"
 
 
 class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type: ignore[misc]

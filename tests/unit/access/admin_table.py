@@ -45,6 +45,10 @@ GET     /admin/accounts/user/<object_id>/password_link/     302     302    302  
 POST    /admin/accounts/user/<object_id>/password_link/     302     302    302    302        200
 GET     /admin/accounts/user/<object_id>/reset_factors/     302     302    302    302        200
 POST    /admin/accounts/user/<object_id>/reset_factors/     302     302    302    302        200
+GET     /admin/accounts/user/<object_id>/unlink_sso/        302     302    302    302        200
+POST    /admin/accounts/user/<object_id>/unlink_sso/        302     302    302    302        200
+GET     /admin/accounts/user/<object_id>/link_sso/          302     302    302    302        200
+POST    /admin/accounts/user/<object_id>/link_sso/          302     302    302    302        200
 GET     /admin/accounts/user/<object_id>/mark_as_left/      302     302    302    302        200
 POST    /admin/accounts/user/<object_id>/mark_as_left/      302     302    302    302        200
 GET     /admin/accounts/user/<object_id>/readmit/           302     302    302    302        200

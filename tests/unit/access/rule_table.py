@@ -90,6 +90,9 @@ accounts.add_one_more_passkey num_passkeys=10 limit=10                invalid
 accounts.reset_factors       by_superuser=yes is_own_account=no       allowed
 accounts.reset_factors       by_superuser=yes is_own_account=yes      forbidden
 accounts.reset_factors       by_superuser=no is_own_account=no        forbidden
+accounts.change_identity     by_administrator=yes is_own_account=no   allowed
+accounts.change_identity     by_administrator=yes is_own_account=yes  forbidden
+accounts.change_identity     by_administrator=no is_own_account=no    forbidden
 accounts.make_password_link  by_administrator=yes is_own_account=no   allowed
 accounts.make_password_link  by_administrator=yes is_own_account=yes  forbidden
 accounts.make_password_link  by_administrator=no is_own_account=no    forbidden
