@@ -103,6 +103,12 @@ TEXTS: Mapping[str, tuple[str, ...]] = {
         _CONFIRM_TEXT,
         _RELEASE_TEXT,
     ),
+    "corrected": (
+        "Confirm your address for {site}",
+        "An administrator gave the account @{username} this address.",
+        _CONFIRM_TEXT,
+        _RELEASE_TEXT,
+    ),
     "confirm": (
         "Confirm your address for {site}",
         "The account @{username} wants to use this address.",

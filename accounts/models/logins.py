@@ -12,6 +12,7 @@ class Method(models.TextChoices):
     PASSWORD = "password"  # noqa: S105 the name of a method
     REGISTRATION = "registration"
     RESET_LINK = "reset_link"
+    PASSWORD_LINK = "password_link"  # noqa: S105 the name of a method
     SSO = "sso"
     AUTHENTICATOR = "authenticator"
     PASSKEY = "passkey"

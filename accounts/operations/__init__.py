@@ -29,6 +29,7 @@ from accounts.operations.emails import (
     confirm_email,
     dismiss_email_notice,
     get_email,
+    read_reclaim_link,
     reclaim_account,
     release_email,
     resend_confirmation,

@@ -117,6 +117,12 @@ def release_email(caller: NoToken, link: str) -> None:
     services.release_email(link=link)
 
 
+@operation("GET", internal=True, body=serializers.LinkBody)
+def read_reclaim_link(caller: NoToken, link: str) -> Json:
+    """Returns the name of the account that the link takes back."""
+    return {"username": reclaiming.get_reclaimable_user(link).username}
+
+
 @operation("POST", internal=True, rate="login", body=ReclaimBody)
 def reclaim_account(caller: NoToken, link: str, new_password: str) -> None:
     """Undoes a change of address, by the link that the former address got."""

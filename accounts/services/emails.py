@@ -74,7 +74,10 @@ def resend_confirmation(*, user_id: int, ip_address: str) -> None:
         return
     email = user.new_email or user.email
     check_mail_rate(email=email, username=user.username, ip_address=ip_address)
-    _queue("confirm" if user.new_email or user.has_trusted_email else "registered", user, email)
+    if user.new_email or user.has_trusted_email:
+        _queue("confirm", user, email)
+    else:
+        _queue("corrected" if _was_corrected(user) else "registered", user, email)
 
 
 def confirm_email(current: CurrentSession, *, link: str) -> Session:
@@ -163,7 +166,7 @@ def correct_email(*, user_id: int, email: str, maker: User) -> None:
                 raise
             raise Conflict.of_field("email", "is taken by another account") from None
         record_intervention(user, Intervention.CHANGED_EMAIL, maker=maker.username)
-        _queue("registered", user, email)
+        _queue("corrected", user, email)
 
 
 def dismiss_email_notice(*, user_id: int) -> None:

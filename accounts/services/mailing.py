@@ -60,7 +60,7 @@ _UNREAD_LIFETIME = timedelta(hours=1)
 _MIN_UNREAD_PAUSE = timedelta(minutes=55)
 # These mails invite their reader to use the account, so a member who has left does not get them.
 _MEMBERS_KINDS = {
-    *("registered", "confirm", "approved", "approved_verified", "unlinked"),
+    *("registered", "corrected", "confirm", "approved", "approved_verified", "unlinked"),
     *UNREAD_KINDS.values(),
 }
 

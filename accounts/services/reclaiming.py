@@ -25,6 +25,16 @@ from messaging import outbox
 from messaging.events import UserReclaimed
 
 
+def get_reclaimable_user(link: str) -> User:
+    """Returns the account that the link takes back. Raises the same errors as its use would."""
+    former = _get_former_email(texts.read_reclaim_link(link))
+    user: User | None = User.objects.filter(id=former.user_id).first()
+    if user is None:
+        raise texts.outdated_link_error()
+    permissions.use_former_email.check(user)
+    return user
+
+
 def reclaim_account(*, link: str, new_password: str) -> None:
     """Restores the address, and sets the password. It starts no session, as a factor may remain."""
     former_id = texts.read_reclaim_link(link)

@@ -63,7 +63,8 @@ def reset_password(
     only one of several concurrent requests succeeds.
     """
     helped_user = find_password_link_owner(link)
-    user, method = helped_user or _get_mailed_link_owner(link), Method.RESET_LINK
+    user = helped_user or _get_mailed_link_owner(link)
+    method = Method.PASSWORD_LINK if helped_user else Method.RESET_LINK
     if user.two_factor:
         method = check_second_step(user, proof, ip_address=ip_address)
     try:

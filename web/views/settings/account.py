@@ -40,6 +40,7 @@ _LOGIN_METHODS = {
     "password": "Logged in with the password",  # pragma: allowlist secret
     "registration": "Created the account",
     "reset_link": "Logged in by a mailed link",
+    "password_link": "Logged in by an administrator's link",  # pragma: allowlist secret
     "sso": "Logged in through your organization",
     "authenticator": "Logged in with the authenticator app",
     "passkey": "Logged in with a passkey",

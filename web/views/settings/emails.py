@@ -5,10 +5,12 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 
 from accounts import operations as accounts
-from common.errors import Invalid, TooMany
+from common.errors import Forbidden, Invalid, TooMany
 from web.forms.factors import must_repeat_login
 from web.identities import get_identity
 from web.pages.decorators import page, signed_in
+from web.pages.errors import errors_by_field
+from web.pages.rendering import render_page
 from web.pages.submitting import handle_form
 from web.visitors import Request, end_session, sign_in
 
@@ -92,7 +94,12 @@ def reclaim(request: Request) -> HttpResponse:
         messages.success(request, "The account is yours again. Log in with your new password.")
         return redirect("/login")
 
-    return handle_form(request, "reclaim.html", save, link=link)
+    try:
+        username = accounts.read_reclaim_link(link=link)["username"]
+    except (Invalid, Forbidden) as error:
+        status = 422 if request.method == "POST" else 200
+        return render_page(request, "reclaim.html", status=status, errors=errors_by_field(error))
+    return handle_form(request, "reclaim.html", save, link=link, username=username)
 
 
 def _read_link(request: Request) -> str:

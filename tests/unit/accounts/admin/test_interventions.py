@@ -85,6 +85,21 @@ def test_a_thief_loses_the_password_and_gets_no_link_by_mail(
     assert "/forgot?link=" in ask_for_link(api, alice)
 
 
+def test_the_checkbox_is_inside_its_label(browser: Client, alice: User) -> None:
+    page = LexborHTMLParser(browser.get(f"{USERS}{alice.id}/password_link/").text)
+
+    [label] = page.css("label:has(input[name=is_stolen])")
+    assert label.text(strip=True) == "Somebody else knows the password"
+
+
+def test_the_list_of_sessions_names_an_administrators_link(browser: Client, alice: User) -> None:
+    phone = Client()
+    phone.post("/forgot", {"link": lock_thief_out(browser, alice), "new_password": "only alice"})
+
+    page = LexborHTMLParser(phone.get("/settings/sessions").text)
+    assert "Logged in by an administrator's link" in page.css_first(".credential").text()
+
+
 def test_links_are_mailed_again_once_the_administrators_has_expired(
     browser: Client, alice: User, api: APIClient
 ) -> None:

@@ -112,6 +112,26 @@ def test_opening_the_link_or_a_weak_password_changes_nothing(dora: User) -> None
     assert can_log_in(THIEFS, PASSWORD)
 
 
+def test_the_page_names_the_account_and_has_no_form_once_the_link_is_used(dora: User) -> None:
+    link = steal()
+    assert "<b>@dora</b>" in Client().get("/reclaim", {"link": link}).text
+
+    reclaim(link)
+
+    page = Client().get("/reclaim", {"link": link}).text
+    assert "has expired or was used" in page
+    assert "new_password" not in page
+
+
+def test_the_forgotten_password_form_promises_no_lifetime(dora: User) -> None:
+    steal()
+
+    page = Client().post("/forgot", {"email": OWN}, follow=True).text
+
+    assert "takes the account back" in page
+    assert "an hour" not in page
+
+
 def test_the_forgotten_password_form_sends_the_link_again(dora: User, api: APIClient) -> None:
     steal()
 

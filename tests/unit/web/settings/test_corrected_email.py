@@ -7,6 +7,7 @@ from accounts.mail import texts
 from accounts.models import QueuedMail, User
 from accounts.services.auth import password_reset
 from tests.support.factories import UserFactory
+from tests.support.features.mailbox import deliver
 from tests.support.features.moderation import make_moderator
 
 USERS = "/admin/accounts/user/"
@@ -42,12 +43,13 @@ def test_home_tells_the_member_on_a_site_without_mail(superuser, dora, visit, se
     settings.DEFAULT_FROM_EMAIL = ""
     correct(superuser, dora)
     client = visit(dora)
+    client.get("/home")
     assert NOTICE in client.get("/home").text
 
     client.post("/settings/email/pending", {"dismiss": ""})
 
     assert "e-mail address" not in client.get("/home").text
-    assert NOTICE not in visit(dora).get("/home").text
+    assert "Check your e-mail address" not in visit(dora).get("/home").text
 
 
 def test_the_address_cannot_be_trusted_even_after_its_notice_is_dismissed(superuser, dora, visit):
@@ -64,11 +66,32 @@ def test_the_address_cannot_be_trusted_even_after_its_notice_is_dismissed(superu
 def test_confirming_the_address_ends_the_notice(superuser, dora, visit):
     correct(superuser, dora)
     client = visit(dora)
+    client.get("/home")
     assert NOTICE in client.get("/home").text
 
     client.post("/settings/email/confirm", {"link": texts.make_link(dora.id, CORRECT)})
 
-    assert NOTICE not in visit(dora).get("/home").text
+    assert NOTICE not in client.get("/home").text
+
+
+def test_home_has_one_notice_about_the_change(superuser, dora, visit):
+    correct(superuser, dora)
+
+    home = visit(dora).get("/home").text
+
+    assert "@founder changed the e-mail address" in home
+    assert "Check your e-mail address" in home
+    assert NOTICE not in home
+
+
+@pytest.mark.in_process  # reads the mails of this process
+def test_the_mails_to_the_new_address_say_who_gave_it(superuser, dora, visit):
+    correct(superuser, dora)
+    assert "An administrator gave the account @dora this address" in deliver()[CORRECT]
+
+    visit(dora).post("/settings/email/pending")
+
+    assert "An administrator gave the account @dora this address" in deliver()[CORRECT]
 
 
 def test_links_in_the_wrong_mailbox_stop_working(superuser, dora, client):
