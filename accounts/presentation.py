@@ -16,7 +16,7 @@ from hydration.fields import serialize_shape
 from hydration.shapes import Json, serialize_author, serialize_user
 
 _MAX_NAMED_FRIENDS = 3  # per suggestion
-_MAX_REPORTED_RECORDS = 3
+_MAX_REPORTED_RECORDS = 5  # the recovery of a stolen account leaves this many
 # One log-in is not enough to end the notice, because the link's maker could have made that log-in.
 _NOTICE_DURATION = timedelta(days=7)
 

@@ -7,6 +7,7 @@ from django.http import HttpResponse
 from rest_framework.exceptions import ValidationError
 
 from accounts.admin.member_tasks import MemberTask, ReasonForm
+from accounts.admin.password_link import describe_voided_link
 from accounts.serializers.sessions import EmailField
 from accounts.services import emails
 
@@ -36,6 +37,5 @@ class ChangeEmail(MemberTask):
         """The history gets no address, because it outlives the account."""
         emails.correct_email(user_id=self.member.id, email=values["email"], maker=self.actor)
         self.log(f"Changed the e-mail address: {values['reason']}")
-        return self.finish(
-            f"@{self.member} now has the address {values['email']}, and is logged out."
-        )
+        message = f"@{self.member} now has the address {values['email']}, and is logged out."
+        return self.finish(message + describe_voided_link(self.member))

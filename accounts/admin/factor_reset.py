@@ -6,6 +6,7 @@ from django.http import HttpResponse
 
 from accounts import permissions, selectors, services
 from accounts.admin.member_tasks import MemberTask, ReasonForm
+from accounts.admin.password_link import describe_voided_link
 from common.errors import Conflict
 
 
@@ -24,4 +25,5 @@ class ResetFactors(MemberTask):
     def perform(self, values: dict[str, Any]) -> HttpResponse:
         services.reset_factors(user_id=self.member.id, maker=self.actor.username)
         self.log(f"Removed the second factors: {values['reason']}")
-        return self.finish(f"@{self.member} now logs in with the password alone.")
+        message = f"@{self.member} now has no second factor, and is logged out."
+        return self.finish(message + describe_voided_link(self.member))

@@ -7,8 +7,18 @@ from django.conf import settings
 from django.http import HttpResponse
 
 from accounts.admin.member_tasks import MemberTask, ReasonForm
-from accounts.services.auth.password_links import check_link_allowed, make_password_link
+from accounts.models import User
+from accounts.services.auth.password_links import (
+    check_link_allowed,
+    has_exclusive_link,
+    make_password_link,
+)
 from common.errors import Conflict
+
+
+def describe_voided_link(member: User) -> str:
+    """Returns a sentence for a task that ends the sessions. `member` must predate that task."""
+    return " The password link is void, so make another one." if has_exclusive_link(member) else ""
 
 
 class LinkForm(ReasonForm):

@@ -14,9 +14,7 @@ from common.errors import ServiceError
 
 
 class SubjectForm(ReasonForm):
-    subject = forms.CharField(
-        label="Subject", max_length=MAX_SUBJECT_LENGTH, widget=forms.TextInput({"size": 30})
-    )
+    subject = forms.CharField(max_length=MAX_SUBJECT_LENGTH)
     field_order = ("subject", "reason")
 
     def clean_subject(self) -> str:

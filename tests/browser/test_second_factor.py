@@ -311,7 +311,7 @@ def test_staff_continue_into_the_admin(open_phone: OpenBrowser, server: Server, 
     page.get_by_label("Reason").fill("He asked me in person.")
     look(alice, "admin-reset")
     press(page, "Remove the second factors")
-    expect(page.get_by_text("@bob now logs in with the password alone.")).to_be_visible()
+    expect(page.get_by_text("@bob now has no second factor")).to_be_visible()
 
     page.goto(OVERVIEW)
     press(page, "Use it for every log-in", "link")

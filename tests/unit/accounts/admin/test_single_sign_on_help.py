@@ -8,14 +8,10 @@ from accounts.models import Identity, User
 from accounts.oidc.claims import Claims
 from moderation.models import LogEntry
 from tests.support.factories import UserFactory
+from tests.support.features.factors import enrol
 from tests.support.features.mailbox import deliver
 from tests.support.features.moderation import make_moderator
-from tests.unit.accounts.admin.test_interventions import (
-    REASON,
-    USERS,
-    change_address,
-    lock_thief_out,
-)
+from tests.unit.accounts.admin.test_interventions import REASON, USERS, lock_thief_out
 from tests.unit.accounts.auth.test_reclaiming import NEW_PASSWORD, OWN, THIEFS, age, reclaim, steal
 
 pytestmark = pytest.mark.in_process  # reads the mails of this process
@@ -42,7 +38,7 @@ def post(browser: Client, member: User, task: str, **values: str) -> str:
 
 
 def test_an_administrator_recovers_the_account_after_15_days(browser, dora, drain) -> None:
-    own_link = steal()
+    own_link = steal(enrol(dora).client)
     link(dora, "thief")
     age(15)
     assert reclaim(own_link).status_code == 422
@@ -50,11 +46,13 @@ def test_an_administrator_recovers_the_account_after_15_days(browser, dora, drai
 
     post(browser, dora, "unlink_sso")
     assert "/forgot" not in deliver()[THIEFS]
-    change_address(browser, dora)
+    lock_thief_out(browser, dora)
+    assert "make another one" in post(browser, dora, "change_email", email=OWN)
+    post(browser, dora, "reset_factors")
     form = {"link": lock_thief_out(browser, dora), "new_password": NEW_PASSWORD}
     home = Client().post("/forgot", form, follow=True).text
 
-    assert "@founder unlinked your account from single sign-on" in home
+    assert "@founder unlinked single sign-on from your account" in home
     assert not Identity.objects.exists()
     drain()
     assert LogEntry.objects.filter(moderator="founder", detail="unlinked single sign-on").exists()

@@ -225,6 +225,12 @@ def test_durations_are_written_in_words() -> None:
     assert "once in 30 days" in read("/help/getting-started")
 
 
+def test_a_site_without_passwords_explains_a_stolen_account(settings: Settings) -> None:
+    configure(settings, SSO | {"PASSWORD_LOGIN": False})
+
+    assert "If that log-in no longer opens your account" in read("/help/logging-in")
+
+
 def test_every_file_is_a_topic_with_its_title() -> None:
     titles = {file.stem: file.read_text().partition("\n")[0] for file in FOLDER.iterdir()}
 
