@@ -3,6 +3,7 @@
 import json
 import runpy
 from collections.abc import Iterator
+from datetime import timedelta
 from functools import cache
 from ipaddress import ip_network
 from types import ModuleType
@@ -12,6 +13,7 @@ import pika
 import pytest
 from django.conf import settings
 from django.contrib import admin
+from django.db.models import F
 from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
@@ -51,6 +53,15 @@ from tweets.models import Tweet
 
 HOST = "our.example"
 SITE_URL = f"https://{HOST}"
+# The stored times that make the site wait. `Network.pass_time` moves them.
+_WAITING_COLUMNS = {
+    **dict.fromkeys((Incoming, Unverified, Refresh, Download, ImportLookup, Fill), ("due_at",)),
+    Lane: ("due_at", "leased_until"),
+    Host: ("paused_until", "firm_until"),
+    FailingInbox: ("paused_until",),
+    Delivery: ("waits_until",),
+    KeyFetch: ("expires_at",),
+}
 
 
 class Network:
@@ -59,6 +70,8 @@ class Network:
     def __init__(self, authority: Authority) -> None:
         self._authority = authority
         self.peers: list[Peer] = []
+        # The peers' clock. It stands still until a test lets time pass.
+        self.elapsed = timedelta()
         self.client = client.Client(
             may_connect=lambda *address: any(peer.is_at(*address) for peer in self.peers)
         )
@@ -93,8 +106,15 @@ class Network:
             pass
         self.run()
 
+    def pass_time(self, **duration: float) -> None:
+        """Moves the clock of the peers and of the site's waiting work. It takes `minutes=4`."""
+        self.elapsed += (passed := timedelta(**duration))
+        for model, columns in _WAITING_COLUMNS.items():
+            model.objects.update(**{column: F(column) - passed for column in columns})
+
     def end_pauses(self) -> None:
         """Makes all waiting work due, as if its time had passed."""
+        self.elapsed += timedelta(hours=1)
         for model in (Lane, Incoming, Unverified, Refresh, Download, ImportLookup, Fill):
             model.objects.update(due_at=timezone.now())
         Lane.objects.update(leased_until=None)
