@@ -31,6 +31,8 @@ _WAITS = {
     Wait.REFUSAL: "The inboxes that were tried have refused them. They are tried once a day.",
     Wait.RULE: "They are for people whose own host is suspended, or not allowed.",
     Wait.CONFIRMATION: "The host may still confirm that a member has removed a follower.",
+    Wait.SPACING: "They wait a few seconds, until the host has applied an earlier activity.",
+    Wait.CONSENT: "They ask again for the consent to a quote, unless the host responds first.",
 }
 
 

@@ -1,4 +1,4 @@
-from federation.models.deliveries import DURABLE_KINDS, Delivery, Kind, Wait
+from federation.models.deliveries import DURABLE_KINDS, Delivery, Hold, Kind, Wait
 from federation.models.fills import Fill
 from federation.models.hosts import (
     DEAD_AFTER,

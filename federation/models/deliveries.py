@@ -47,6 +47,8 @@ class Wait(models.TextChoices):
     REFUSAL = "refusal"  # one person's inbox has refused what their server must learn
     RULE = "rule"  # the people behind its inbox are on a suspended host
     CONFIRMATION = "confirmation"  # it is a short block, which may turn out to be needless
+    SPACING = "spacing"  # its host may still be applying an activity that it builds on
+    CONSENT = "consent"  # it repeats a request to quote, which may get its response meanwhile
 
 
 class Delivery(models.Model):
@@ -59,11 +61,13 @@ class Delivery(models.Model):
     # the id of a tweet, a repost, the sender, a follow, a like, a block, a report, a response or
     # a ballot
     subject_id = models.BigIntegerField()
-    # distinguishes the updates of one subject, the stages of a short block, or a ballot's choices
+    # distinguishes the updates of one subject, the stages of a short block, the repeats of a
+    # request to quote, or a ballot's choices
     version = models.BigIntegerField(default=0)
     # the tweet of a like, a vote or an undone repost, or the quoted tweet
     object_id = models.BigIntegerField(default=0)
-    # the remote person whom the activity concerns, and the id of their `Follow` or `QuoteRequest`
+    # the remote person whom the activity concerns or who reads this copy of a restricted post, and
+    # the id of their `Follow` or `QuoteRequest`
     actor_uri = models.TextField(default="")
     follow_uri = models.TextField(default="")
     # how often the inbox has responded with 401, and with 500
@@ -74,6 +78,11 @@ class Delivery(models.Model):
     is_for_host = models.BooleanField(default=False, db_default=False)
     # the inboxes that have refused it since it last waited, separated by spaces
     refused_inboxes = models.TextField(default="", db_default="")
+    # Its readers have got copies at their own inboxes, so it is dropped. It stays behind them only
+    # for the workers of version 0.6.0, which skip such copies.
+    is_split = models.BooleanField(default=False, db_default=False)
+    # how often it has waited for an earlier activity
+    num_waits = models.SmallIntegerField(default=0, db_default=0)
     # The next two fields are set while it waits in its host's side lane.
     waits_for = models.CharField(max_length=12, choices=Wait, default="", db_default="")
     waits_until = models.DateTimeField(null=True)
@@ -93,3 +102,20 @@ class Delivery(models.Model):
     def is_short_block(self) -> bool:
         """It only removes a follower, and its `Undo` is behind it."""
         return self.kind == Kind.BLOCK and bool(self.follow_uri)
+
+
+class Hold(models.Model):
+    """Makes later deliveries wait. `federation.services.delivery.spacing` explains it."""
+
+    topic = models.TextField()
+    # the delivery that the host has accepted, or that waits itself; only later ones wait for it
+    delivery_id = models.BigIntegerField()
+    # its kind, subject and version; the same activity for another inbox does not wait
+    activity = models.TextField()
+    until = models.DateTimeField(db_index=True)
+
+    class Meta:
+        indexes = (models.Index(fields=("topic",), name="federation_hold_topic"),)
+
+    def __str__(self) -> str:
+        return self.topic

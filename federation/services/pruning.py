@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from datetime import timedelta
 
-from django.db.models import Exists, Model, OuterRef
+from django.db.models import Exists, Model, OuterRef, Q
 from django.utils import timezone
 
 from common.database.transactions import PRUNE_BATCH_SIZE, prune
@@ -18,6 +18,7 @@ from federation.models import (
     FailingInbox,
     Fill,
     Follower,
+    Hold,
     Holder,
     ImportLookup,
     Key,
@@ -32,7 +33,7 @@ from federation.models import (
     Unverified,
     Withdrawal,
 )
-from federation.services.delivery import losses
+from federation.services.delivery import following, losses
 from federation.services.remote.fill_queue import PERSON_INTERVAL
 
 UNDO_MEMORY = timedelta(days=7)
@@ -42,6 +43,7 @@ LOOKUP_LIFETIME = timedelta(minutes=10)
 _KEY_FETCH_MEMORY = timedelta(hours=1)  # the next fetch reads how many have failed before it
 _IMPORT_LIFETIME = timedelta(hours=1)  # an import that still needs a look-up queues it again
 _REFUSAL_LIFETIME = timedelta(days=30)  # since its latest activity
+_HOLD_MEMORY = timedelta(minutes=5)
 _USERS_PER_CALL = 20
 # The tables that refer to a local user, with the column that does so.
 _USER_TABLES: tuple[tuple[type[Model], str], ...] = (
@@ -68,6 +70,7 @@ def prune_federation() -> int:
     )
     return (
         _expire_deliveries()
+        + _prune_holds()
         + prune(FailedAttempt.objects.filter(at__lt=now - _REFUSAL_LIFETIME), by="at")
         + prune(FailingInbox.objects.filter(firm_until__lt=now - _REFUSAL_LIFETIME), by="url")
         + prune(KeyFetch.objects.filter(expires_at__lt=now - _KEY_FETCH_MEMORY), by="expires_at")
@@ -91,6 +94,15 @@ def _expire_deliveries() -> int:
         FEDERATION_DELIVERIES.labels("expired").inc(num_expired)
         losses.count(rows, "out_expired")
     return num_expired
+
+
+def _prune_holds() -> int:
+    now = timezone.now()
+    is_echoed = Q(topic__regex=f"^({'|'.join(following.ECHOED_KINDS)}) ")
+    expired_holds = Hold.objects.filter(until__lt=now - _HOLD_MEMORY)
+    return prune(
+        expired_holds.exclude(is_echoed, until__gt=now - following.ECHO_MEMORY), by="until"
+    )
 
 
 def forget_reposts(post_ids: Collection[int]) -> None:

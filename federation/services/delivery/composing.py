@@ -11,7 +11,7 @@ from federation.protocol import activities, local_actors
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.services import keys
-from federation.services.delivery import moves, quotes, votes
+from federation.services.delivery import moves, quotes, readers, votes
 from grpc_services.clients import moderation, remote_tweets, sharing
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
@@ -24,11 +24,17 @@ _ENTRY_KINDS = (Kind.CREATE, Kind.UPDATE, Kind.ANNOUNCE, Kind.QUOTE_REQUEST)
 _CONSENT_KINDS = (Kind.LIKE, Kind.FOLLOW, Kind.VOTE, Kind.MOVE)
 
 
-def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
+def get_entries(deliveries: Collection[Delivery]) -> dict[int, SharedEntry]:
+    """Returns the tweets and reposts that these deliveries carry, by delivery id."""
+    rows = [row for row in deliveries if row.kind in _ENTRY_KINDS]
+    by_id = entries.get_entries({row.subject_id for row in rows})
+    return {row.id: by_id[row.subject_id] for row in rows if row.subject_id in by_id}
+
+
+def compose(
+    deliveries: Collection[Delivery], shared_entries: Mapping[int, SharedEntry]
+) -> dict[int, bytes]:
     """Returns the bodies by delivery id, without the deliveries that must no longer be sent."""
-    shared_entries = entries.get_entries(
-        {row.subject_id for row in deliveries if row.kind in _ENTRY_KINDS}
-    )
     profiles = sharing.get_profiles(
         {row.sender_id for row in deliveries if row.kind in (Kind.UPDATE_ACTOR, *_CONSENT_KINDS)}
     )
@@ -40,10 +46,9 @@ def compose(deliveries: Collection[Delivery]) -> dict[int, bytes]:
 
     bodies: dict[int, bytes] = {}
     for (kind, subject_id, _), rows in by_activity.items():
-        entry = shared_entries.get(subject_id) if kind in _ENTRY_KINDS else None
+        entry = shared_entries.get(rows[0].id)
         if entry and entry.is_restricted:
-            inboxes = entries.find_inboxes_with_readers(entry, {row.inbox for row in rows})
-            rows = [row for row in rows if row.inbox in inboxes]
+            rows = readers.drop_unread(entry, rows)
             entry = entries.drop_lost_recipients(entry)
         try:
             if rows and (

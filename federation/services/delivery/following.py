@@ -6,6 +6,8 @@ late, twice and in any order.
 
 from collections.abc import Collection
 from contextlib import suppress
+from datetime import timedelta
+from functools import partial
 
 from common.database.transactions import atomic
 from common.errors import NotFound
@@ -13,11 +15,17 @@ from common.ids import new_id
 from federation.errors import Dropped
 from federation.models import Actor, Kind, SentFollow
 from federation.protocol.incoming import Activity
-from federation.services.delivery import holders, queueing
+from federation.services.delivery import holders, queueing, spacing
 from grpc_services.clients import accounts, remote_people, sharing
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.sharing import LocalProfile
 from hydration.visibility import NO_RELATION
+
+# Some servers confirm these activities with a `Reject` of the follow, under a made-up id.
+ECHOED_KINDS = (Kind.UNDO_FOLLOW, Kind.BLOCK)
+ECHO_MEMORY = timedelta(days=1)
+# Such a `Reject` may arrive this long after the host has accepted the next follow.
+_ECHO_DELAY = timedelta(minutes=1)
 
 
 def sync(pairs: Collection[Pair]) -> None:
@@ -82,11 +90,21 @@ def apply_response(actor: Actor, response: Activity) -> None:
     if row is None or response.follow_id not in (0, row.id):
         raise Dropped("unknown_object")
     if response.type == "Reject":
+        if not response.follow_id and _may_be_echo(actor, row):
+            raise Dropped("undone")
         end(actor, user_id, confirms=row.is_accepted)
     elif not row.is_accepted:
         remote_people.set_relation("follower", user_id=actor.id, target_id=user_id)
         actor.followers.filter(id=row.id).update(is_accepted=True)
         sync({(user_id, actor.id)})
+
+
+def _may_be_echo(actor: Actor, row: SentFollow) -> bool:
+    """Returns whether a `Reject` without our id may mean the follow before this one."""
+    is_recent = partial(spacing.is_recent, user_id=row.user_id, actor_uri=actor.uri)
+    return is_recent(ECHOED_KINDS, within=ECHO_MEMORY) and (
+        not row.is_accepted or is_recent([Kind.FOLLOW], within=_ECHO_DELAY)
+    )
 
 
 def end(actor: Actor, user_id: int, *, confirms: bool = False) -> None:

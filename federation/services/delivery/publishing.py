@@ -5,6 +5,10 @@ from datetime import datetime
 from itertools import groupby
 from typing import NamedTuple
 
+from django.db.models import Window
+from django.db.models.functions import RowNumber
+
+from common.batches import batched
 from common.database.queries import fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import atomic
@@ -13,6 +17,7 @@ from common.times import to_ms
 from federation.models import (
     Actor,
     Addressee,
+    Delivery,
     Holder,
     Key,
     Kind,
@@ -29,6 +34,9 @@ from federation.services import keys
 from federation.services.delivery import holders, keeping, queueing, quotes
 from federation.services.delivery.queueing import Broadcast
 from grpc_services.clients import accounts, sharing
+
+# Each inbox gets a `Delete` for this many of a deleted account's tweets.
+MAX_SINGLE_DELETIONS = 500
 
 # Every batch of new tweets runs these queries. The ORM would take several times as long.
 _FOLLOWED_SQL = """
@@ -167,7 +175,7 @@ def publish_edits(times: Mapping[int, datetime], *, is_amendment: bool = False) 
 def publish_deletions(tweet_ids: Mapping[int, int]) -> None:
     """Takes entries back. `tweet_ids` maps a tweet to itself, and a repost to its tweet."""
     rows = list(SharedTweet.objects.filter(id__in=tweet_ids))
-    # One `Delete` of the account stands for all its tweets.
+    # `publish_account_deletion` takes a deleted account's tweets back, and needs their addressees.
     deleted_user_ids = accounts.find_deleted({row.user_id for row in rows})
     for row in rows:
         broadcast = Broadcast(Kind.DELETE, row.user_id, row.id, is_for_holders=True)
@@ -178,9 +186,11 @@ def publish_deletions(tweet_ids: Mapping[int, int]) -> None:
                 is_for_holders=not row.is_restricted,
             )
         with atomic("federation"):
-            if row.delete()[0] and row.user_id not in deleted_user_ids:
+            is_user_deleted = row.user_id in deleted_user_ids
+            if row.delete()[0] and not is_user_deleted:
                 _queue({broadcast: _list_addressees(broadcast.subject_id)}, is_direct=row.is_direct)
-            Addressee.objects.filter(entry_id=broadcast.subject_id).delete()
+            if not is_user_deleted or broadcast.kind == Kind.UNDO_ANNOUNCE:
+                Addressee.objects.filter(entry_id=broadcast.subject_id).delete()
     SentLike.objects.filter(tweet_id__in=tweet_ids).delete()
     ReceivedActivity.objects.filter(target_id__in=tweet_ids).delete()
 
@@ -211,4 +221,19 @@ def publish_account_deletion(user_id: int) -> None:
     keeping.forget_blocks(user_id)
     if find_held([user_id]) or SharedTweet.objects.filter(user_id=user_id).exists():
         keys.get_key(user_id)  # the key's row records the deletion
+    _delete_addressed_tweets(user_id)
     queueing.queue_broadcast(Broadcast(Kind.DELETE_ACTOR, user_id, user_id, is_for_holders=True))
+
+
+def _delete_addressed_tweets(user_id: int) -> None:
+    """Deletes the newest replies and mentions singly, because some servers keep them otherwise."""
+    position = Window(RowNumber(), partition_by="inbox", order_by="-entry_id")
+    addressees = Addressee.objects.filter(user_id=user_id).alias(position=position)
+    pairs = addressees.filter(position__lte=MAX_SINGLE_DELETIONS).values_list("entry_id", "inbox")
+    for batch in batched(list(pairs), queueing.SLICE_SIZE):
+        deletions = [
+            Delivery(kind=Kind.DELETE, sender_id=user_id, subject_id=entry_id, inbox=inbox)
+            for entry_id, inbox in batch
+        ]
+        with atomic("federation"):
+            queueing.queue(deletions)

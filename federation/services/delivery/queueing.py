@@ -162,7 +162,9 @@ def queue(deliveries: Sequence[Delivery], *, even_if_dead: bool = False) -> list
         if key not in used_lanes:
             used_lanes[key] = waiting.lane_of(host, row.sender_id)
         row.lane_id = used_lanes[key].id
-        row.expires_at = now + (DURABLE_DELIVERY_LIFETIME if is_durable else LIFETIME)
+        row.expires_at = row.expires_at or now + (
+            DURABLE_DELIVERY_LIFETIME if is_durable else LIFETIME
+        )
         rows.append(row)
     lanes.open_lanes(used_lanes.values())
     Delivery.objects.bulk_create(rows, ignore_conflicts=True)

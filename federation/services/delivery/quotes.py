@@ -1,11 +1,17 @@
 """Asks remote authors for their consent to quotes, and announces the decisions of members."""
 
 from collections.abc import Collection, Iterable, Mapping
+from datetime import timedelta
 
-from federation.models import Actor, Delivery, Kind, SharedTweet, Stamp
-from federation.protocol import notes, quotes
+from django.db.models import Q
+from django.utils import timezone
+
+from common.database.transactions import atomic
+from federation.models import Actor, Delivery, Kind, SharedTweet, Stamp, Wait
+from federation.protocol import notes, quotes, uris
 from federation.protocol.notes import SharedEntry
-from federation.services.delivery import queueing
+from federation.selectors import entries
+from federation.services.delivery import queueing, waiting
 from federation.services.delivery.queueing import Broadcast
 from grpc_services.clients import tweets
 from grpc_services.clients.tweets import Tweet
@@ -13,6 +19,9 @@ from hydration.shapes import Json
 from messaging.events import QuoteDetached
 
 KINDS = (Kind.QUOTE_REQUEST, Kind.QUOTE_VERDICT, Kind.DELETE_STAMP)
+# A server that is still storing a quote ignores the request for it, and never responds.
+REPEAT_PAUSE = timedelta(minutes=1)
+MAX_REPEATS = 3
 
 
 def request_consent(shared_entries: Iterable[SharedEntry]) -> None:
@@ -21,6 +30,29 @@ def request_consent(shared_entries: Iterable[SharedEntry]) -> None:
             queueing.queue_for_actor(
                 author, Kind.QUOTE_REQUEST, sender_id=entry.sender_id, subject_id=entry.tweet.id
             )
+
+
+def repeat_requests(accepted: Iterable[Delivery]) -> None:
+    """Queues each request again, for the case that no response comes. `version` counts them."""
+    for row in accepted:
+        if row.kind == Kind.QUOTE_REQUEST and row.version < MAX_REPEATS:
+            activity = {"kind": row.kind, "subject_id": row.subject_id, "version": row.version + 1}
+            repeat = Delivery(
+                inbox=row.inbox, sender_id=row.sender_id, actor_uri=row.actor_uri, **activity
+            )
+            with atomic("federation"):
+                waiting.lock(uris.host_of_stored(row.inbox))
+                if queueing.queue([repeat]):
+                    until = timezone.now() + REPEAT_PAUSE
+                    waiting.set_aside(repeat, Q(**activity), Wait.CONSENT, until)
+
+
+def is_needless_repeat(row: Delivery) -> bool:
+    """Returns whether the author has responded to the request, or its quote is gone."""
+    if row.kind != Kind.QUOTE_REQUEST or not row.version:
+        return False
+    entry = entries.find_entry(row.subject_id)
+    return not (entry and entry.quote) or bool(entry.quote.stamp_uri)
 
 
 def revoke_stamps(batch: Collection[QuoteDetached]) -> None:

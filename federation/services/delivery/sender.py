@@ -13,9 +13,20 @@ from common.observability.metrics import FEDERATION_DELIVERIES
 from common.outgoing import client as outgoing
 from federation.models import DURABLE_KINDS, Delivery, FailedAttempt, Host, Job, Lane, Wait
 from federation.protocol import signatures, uris
+from federation.protocol.notes import SharedEntry
 from federation.selectors import inboxes, policies
 from federation.services import keys, lanes
-from federation.services.delivery import composing, endings, hosts, losses, responses, waiting
+from federation.services.delivery import (
+    composing,
+    endings,
+    hosts,
+    losses,
+    quotes,
+    readers,
+    responses,
+    spacing,
+    waiting,
+)
 from federation.services.lanes import Leases
 
 MAX_LANES = 500
@@ -29,6 +40,7 @@ class _Request(NamedTuple):
     delivery: Delivery
     host: str
     future: Future[outgoing.Response]
+    entry: SharedEntry | None
 
 
 class Sender:
@@ -94,8 +106,10 @@ class Sender:
         self._leases.release(barred_ids, rows=rows, not_before=Value(now + hosts.MAX_PAUSE))
         return _hold_back(deliveries, paused_inboxes)
 
-    def _start(self, deliveries: Sequence[Delivery]) -> list[Future[outgoing.Response]]:
-        bodies = composing.compose(deliveries)
+    def _start(self, heads: Sequence[Delivery]) -> list[Future[outgoing.Response]]:
+        entries = composing.get_entries(heads)
+        deliveries = readers.split(spacing.hold_back(heads, entries), entries)
+        bodies = composing.compose(deliveries, entries)
         _skip([row for row in deliveries if row.id not in bodies], "out_skipped")
         rows = [row for row in deliveries if row.id in bodies]
         private_keys = keys.get_keys({row.sender_id for row in rows})
@@ -106,9 +120,8 @@ class Sender:
             posts.append(outgoing.Post(row.inbox, body, headers))
         futures = self._client.post_all(posts)
         for row, future in zip(rows, futures, strict=True):
-            self._requests[row.lane_id] = _Request(
-                row, self._leases.lanes[row.lane_id].host, future
-            )
+            host = self._leases.lanes[row.lane_id].host
+            self._requests[row.lane_id] = _Request(row, host, future, entries.get(row.id))
         return futures
 
     def _finish(self) -> None:
@@ -116,8 +129,11 @@ class Sender:
         done = [request for request in self._requests.values() if request.future.done()]
         if not done:
             return
-        results = {request.delivery.id: responses.record(*request) for request in done}
-        sent = [delivery for delivery, *_ in done if results[delivery.id] == responses.SENT]
+        results = {row.id: responses.record(row, host, future) for row, host, future, _ in done}
+        sent = {row: entry for row, *_, entry in done if results[row.id] == responses.SENT}
+        # These two come before the deletion, so that a crash only repeats the delivery.
+        spacing.record_acceptances(sent.items())
+        quotes.repeat_requests(sent)
         refused_ids = [id for id in results if results[id] == FailedAttempt.Outcome.REFUSED]
         _delete([delivery.id for delivery in sent] + refused_ids)
         for result, count in Counter(results.values()).items():
@@ -138,6 +154,8 @@ def _hold_back(heads: Sequence[Delivery], paused_inboxes: Collection[str]) -> li
             waiting.set_aside(row, related, Wait.RULE, timezone.now() + hosts.MAX_PAUSE)
         elif row.inbox in paused_inboxes:
             hosts.step_aside(row)
+        elif quotes.is_needless_repeat(row):
+            row.delete()
         elif row.kind not in endings.KINDS or endings.prepare(row):
             ready_rows.append(row)
     return ready_rows

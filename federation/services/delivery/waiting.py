@@ -46,11 +46,15 @@ def lock(host: str) -> None:
 
 
 def set_aside(head: Delivery, related: Q, reason: Wait, until: datetime) -> None:
-    """Moves the first delivery of a lane to the side lane, with the related ones behind it."""
+    """Moves the first delivery of a lane to the side lane, with the related ones behind it.
+
+    Those include the ones that only keep their distance, or they would return before it.
+    """
     host = uris.host_of_stored(head.inbox)
+    is_spaced = Q(lane_id=side_lane_id(host), waits_for=Wait.SPACING)
     with atomic("federation"):
         lock(host)
-        Delivery.objects.filter(related, lane_id=head.lane_id).update(
+        Delivery.objects.filter(related, Q(lane_id=head.lane_id) | is_spaced).update(
             lane_id=side_lane_id(host), waits_for=reason, waits_until=until
         )
         _make_due(host, until)

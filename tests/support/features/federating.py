@@ -2,7 +2,7 @@
 
 import json
 import runpy
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from datetime import timedelta
 from functools import cache
 from ipaddress import ip_network
@@ -29,6 +29,7 @@ from federation.models import (
     Download,
     FailingInbox,
     Fill,
+    Hold,
     Host,
     ImportLookup,
     Incoming,
@@ -38,8 +39,10 @@ from federation.models import (
     Lookup,
     Refresh,
     Unverified,
+    Wait,
 )
 from federation.services import lanes, rules
+from federation.services.delivery import spacing
 from federation.services.delivery.sender import Sender
 from federation.services.inbox import receiving, verifying
 from federation.services.remote import downloading, filling, import_lookups, looking_up, refreshing
@@ -60,6 +63,7 @@ _WAITING_COLUMNS = {
     Host: ("paused_until", "firm_until"),
     FailingInbox: ("paused_until",),
     Delivery: ("waits_until",),
+    Hold: ("until",),
     KeyFetch: ("expires_at",),
 }
 
@@ -72,6 +76,8 @@ class Network:
         self.peers: list[Peer] = []
         # The peers' clock. It stands still until a test lets time pass.
         self.elapsed = timedelta()
+        # The peers' functions that finish their own work.
+        self.when_idle: list[Callable[[], None]] = []
         self.client = client.Client(
             may_connect=lambda *address: any(peer.is_at(*address) for peer in self.peers)
         )
@@ -93,12 +99,22 @@ class Network:
         return sum(worker.step() for worker in (*self.runners, self.sender)) > 0
 
     def run(self) -> None:
-        """Runs all workers until nothing is due."""
+        """Runs all workers until nothing is due, and lets the gaps between activities pass."""
+        self.run_now()
+        spaced_rows = Delivery.objects.filter(waits_for=Wait.SPACING)
+        while spaced_rows.filter(waits_until__gt=timezone.now()).exists():
+            self.pass_time(seconds=spacing.GAP.total_seconds())
+            self.run_now()
+
+    def run_now(self) -> None:
+        """Runs all workers until nothing is due, while the clock stands still."""
         drain()
         while self.step():
             while self.step():
                 pass
             drain()
+        for finish in self.when_idle:
+            finish()
 
     def fill(self) -> None:
         """Runs the waiting fills, and then all other workers."""
@@ -115,6 +131,7 @@ class Network:
     def end_pauses(self) -> None:
         """Makes all waiting work due, as if its time had passed."""
         self.elapsed += timedelta(hours=1)
+        Hold.objects.update(until=F("until") - timedelta(hours=1))
         for model in (Lane, Incoming, Unverified, Refresh, Download, ImportLookup, Fill):
             model.objects.update(due_at=timezone.now())
         Lane.objects.update(leased_until=None)

@@ -10,6 +10,7 @@ from hashlib import sha256
 from threading import Lock
 from typing import Any, TypeAlias
 from urllib.parse import urlsplit
+from uuid import uuid4
 
 from tests.support.features.federating import Network
 from tests.support.servers.acting_polls import Polls
@@ -18,6 +19,7 @@ from tests.support.servers.loopback_sites import Exchange, respond
 from tests.support.servers.peers import Person, edit_of, serve_json
 from tests.support.servers.profiles import Profile
 from tests.support.servers.quoting_peers import Quoting
+from tests.support.servers.receiving_peers import Receiving
 
 Json: TypeAlias = dict[str, Any]
 Pair: TypeAlias = tuple[str, str]  # the ids of two actors; the first follows or blocks the second
@@ -33,7 +35,7 @@ class Server:
         self.people: dict[str, Person] = {}
         self.follows: dict[Pair, Json] = {}  # also requests
         self.accepted: set[Pair] = set()
-        # Requests that the site's `Block` has ended without a word. They may still reach the site.
+        # Follows that have ended here in a way that the site may miss; `test_settling` lists them.
         self.crossed: set[Pair] = set()
         self.blocks: dict[Pair, Json] = {}
         self.likes: dict[Pair, Json] = {}  # by the actor and the post
@@ -46,6 +48,7 @@ class Server:
         self.failures: dict[str, int] = {}
         self.quoting = Quoting(self)
         self.listing = Listing(self)
+        self.receiving = Receiving(self)
         self._lock = Lock()
         self._signed_at = time.time() - 3000  # each request is signed one second later
         self.inbox_peer.routes["/inbox"] = partial(self._receive, None)
@@ -99,7 +102,10 @@ class Server:
 
     def remove_follower(self, person: Person, uri: str) -> None:
         if follow := self._end_follow((uri, person.uri)):
-            self._send(person, "Reject", follow)
+            made_up = {"id": f"{self.peer.url}/follows/{uuid4().hex}"}
+            self._send(
+                person, "Reject", follow | made_up if self.profile.makes_up_follow_ids else follow
+            )
 
     def block(self, person: Person, uri: str) -> None:
         if (person.uri, uri) not in self.blocks:
@@ -184,10 +190,10 @@ class Server:
                 status = 403
             if status in (202, 504):
                 self.inbox_peer.activities.append(activity)
-                self._apply(activity)
+                self.receiving.take(owner, activity)
         respond(status)(exchange)
 
-    def _apply(self, activity: Json) -> None:
+    def apply(self, activity: Json) -> None:
         if self.quoting.apply(activity):
             return
         actor, object = activity["actor"], activity["object"]
@@ -203,6 +209,8 @@ class Server:
                 self._end_follows(self.people[object], actor)
             case "Like", _:
                 self.likes[actor, object] = activity
+            case "Undo", "Follow" if self.profile.makes_up_follow_ids:
+                self.remove_follower(self.people[object["object"]], actor)
             case "Undo", "Follow":
                 self._end_follow((actor, object["object"]))
             case "Undo", "Block":
@@ -228,6 +236,7 @@ class Server:
             return
         self.follows[pair] = follow
         self.accepted.add(pair)
+        self.crossed.discard(pair)
         self._send(person, "Accept", follow)
 
     def _apply_response(self, type: str, follow: Json) -> None:
@@ -244,6 +253,7 @@ class Server:
     def _end_follows(self, person: Person, uri: str) -> None:
         if self.profile.reports_ended_follows:
             self.unfollow(person, uri)
+        if self.profile.reports_ended_follows or self.profile.makes_up_follow_ids:
             self.remove_follower(person, uri)
         for pair in ((person.uri, uri), (uri, person.uri)):
             self._end_follow(pair)

@@ -13,6 +13,13 @@ class Profile:
     # A person's inbox responds with 403 to everything from somebody whom that person blocks.
     refuses_the_blocked: bool = False
     ignores_late_reject: bool = False
+    # It ignores every `Reject` and `Block`, and shows a post in its shared inbox to everybody who
+    # has asked to follow. A person's own inbox serves only that person.
+    ignores_endings: bool = False
+    # It applies activities after its 202, in parallel. The mock loses every such race.
+    works_side_by_side: bool = False
+    # It sends a `Reject` under an id of its own whenever an accepted follow of its person ends.
+    makes_up_follow_ids: bool = False
     # It sends an `Undo` or a `Reject` for each follow that a `Reject` or a `Block` has ended.
     reports_ended_follows: bool = False
     # A second follow or like has the id of the first.
@@ -52,6 +59,7 @@ class Profile:
 
 MASTODON = Profile(
     "Mastodon",
+    works_side_by_side=True,
     reports_ended_follows=True,
     forwards_replies=True,
     lists_replies=True,
@@ -75,6 +83,7 @@ GOTOSOCIAL = Profile(
 )
 MISSKEY = Profile(
     "Misskey",
+    makes_up_follow_ids=True,
     has_polls=True,
     can_move=True,
     counts_voters=False,
@@ -101,4 +110,5 @@ WORDPRESS = Profile(
     can_block=False,
     post_type="Article",
 )
-PROFILES = (MASTODON, GOTOSOCIAL, MISSKEY, LEMMY, PIXELFED, PEERTUBE, WORDPRESS)
+SNAC = Profile("snac", ignores_endings=True, can_block=False)
+PROFILES = (MASTODON, GOTOSOCIAL, MISSKEY, LEMMY, PIXELFED, PEERTUBE, WORDPRESS, SNAC)

@@ -7,6 +7,8 @@ The protocol forces these exceptions:
   block with the author. Both last only as long as the blocks.
 - A person's `Follow` may cross a member's `Block` and its `Undo` on the way. If their server ends
   the request without a word, the site counts a follower until that person follows again.
+- A server that makes up the ids of follows may remove a member who has just followed again. The
+  site takes that `Reject` for the response to its own `Undo`, and goes on counting the follow.
 """
 
 import random
@@ -18,6 +20,8 @@ from accounts import services as accounts
 from common.errors import ServiceError
 from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Delivery, Incoming, Wait
+from federation.services.delivery import spacing
+from federation.services.delivery.following import ECHO_MEMORY, ECHOED_KINDS
 from federation.services.remote import fill_queue
 from tests.support.features.beliefs import read_ours, read_theirs
 from tests.support.features.federating import share
@@ -26,7 +30,7 @@ from tests.support.servers.profiles import GOTOSOCIAL, MASTODON, MISSKEY, PIXELF
 from tweets.models import Tweet
 
 STEPS_PER_ROUND = 20
-QUICK_CASES = [(MASTODON, 1, 2), (GOTOSOCIAL, 2, 4), (PIXELFED, 4, 2)]
+QUICK_CASES = [(MASTODON, 1, 2), (GOTOSOCIAL, 2, 4), (PIXELFED, 4, 2), (MISSKEY, 5, 2)]
 LONG_CASES = [
     pytest.param(profile, seed, 4, marks=pytest.mark.long)
     for profile in (MASTODON, GOTOSOCIAL, MISSKEY, PIXELFED, WORDPRESS)
@@ -95,8 +99,15 @@ class World:
         act = self.random.choice(
             [*[server.follow] * 3, server.unfollow, server.remove_follower, *blocking]
         )
+        if act == server.remove_follower and self.is_mistaken_for_echo(member, person):
+            server.crossed.add((user_uri(member.id), person.uri))
         act(person, user_uri(member.id))
         return f"they {act.__name__}"
+
+    def is_mistaken_for_echo(self, member, person):
+        return self.server.profile.makes_up_follow_ids and spacing.is_recent(
+            ECHOED_KINDS, user_id=member.id, actor_uri=person.uri, within=ECHO_MEMORY
+        )
 
     def write_here(self, member, person):
         if not self.tweets or self.random.random() < 0.4:

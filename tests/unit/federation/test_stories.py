@@ -5,6 +5,7 @@ import pytest
 from accounts import services as accounts
 from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Delivery, Incoming, Unverified
+from tests.support.draining import drain
 from tests.support.features.beliefs import read_ours, read_theirs
 from tests.support.features.federating import account_of, tweet_of
 from tests.support.features.polls import OPTIONS, totals
@@ -28,8 +29,8 @@ class Story:
         assert ours == read_theirs(self.server)
         return ours
 
-    def write(self, path, content):
-        response = self.client.post(path, {"content": content})
+    def write(self, path, content, **fields):
+        response = self.client.post(path, {"content": content, **fields})
         assert response.status_code == 200, response.content
         return response.json()["tweet"]["id"]
 
@@ -130,6 +131,35 @@ class Story:
         self.client.delete(f"/tweet/{our_id}")
         self.agree()
 
+    def remove_a_follower_and_post_for_the_others(self):
+        yuki = self.server.add_person("yuki2")
+        self.server.follow(yuki, self.alice_uri)
+        self.agree()
+        accounts.remove_follower(user_id=self.alice.id, target_id=account_of(yuki).id)
+        first_id = self.write("/tweet", "Between us", visibility="followers")
+        ids = [first_id, self.write(f"/tweet/{first_id}/reply", "And more")]
+        self.server.settle()
+        receiving = self.server.receiving
+        assert [receiving.readers[tweet_uri(id)] for id in ids] == [{self.xia.uri}] * 2
+        assert (receiving.orphans, self.server.blocks) == (set(), {})
+        self.server.unfollow(yuki, self.alice_uri)  # some servers ignore the removal
+        for id in ids:
+            self.client.delete(f"/tweet/{id}")
+        self.agree()
+
+    def remove_the_followed_person_as_a_follower(self):
+        accounts.remove_follower(user_id=self.alice.id, target_id=account_of(self.xia).id)
+        self.server.settle()
+        self.server.network.pass_time(seconds=30)
+        assert self.agree().follows == {(self.alice_uri, self.xia.uri)}
+
+    def follow_again_at_once(self):
+        pair = {"follower_id": self.alice.id, "following_id": account_of(self.followed).id}
+        accounts.unfollow(**pair)
+        drain()
+        accounts.follow(**pair)
+        assert (self.alice_uri, self.followed.uri) in self.agree().follows
+
     def block_and_unblock(self):
         pair = {"user_id": self.alice.id, "target_id": account_of(self.followed).id}
         accounts.block(**pair)
@@ -181,12 +211,20 @@ def test_both_sides_agree_throughout_a_whole_story(serve, profile, alice, as_ali
     story.edit()
     if profile.has_polls:
         story.vote()
-    story.block_and_unblock()
+    if profile.can_follow:
+        story.remove_a_follower_and_post_for_the_others()
+    if profile.can_block:
+        story.remove_the_followed_person_as_a_follower()
+    story.follow_again_at_once()
+    if not profile.ignores_endings:
+        story.block_and_unblock()
     story.follow()
     story.unfollow()
     story.follow()
     if profile.can_move:
         story.move()
     story.delete()
+    story.server.network.pass_time(minutes=1)  # an unanswered request to quote is due again
+    story.agree()
 
     assert [model.objects.count() for model in (Delivery, Incoming, Unverified)] == [0, 0, 0]

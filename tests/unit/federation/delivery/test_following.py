@@ -117,6 +117,7 @@ def test_following_needs_consent(pair, bob):
 
 @pytest.mark.parametrize("switches", [[False], [False, True]])
 def test_switching_off_ends_the_own_follows(fediverse, peer, alice, follow, switches):
+    fediverse.pass_time(seconds=5)
     for federates in switches:
         accounts.update_profile(user_id=alice.id, federates=federates)
     fediverse.run()

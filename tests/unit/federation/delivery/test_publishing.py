@@ -221,6 +221,7 @@ def test_the_actions_of_moderators_reach_other_servers(fediverse, peer, alice, p
     enforcement.mark_sensitive([id], action_id=new_id(), is_lifted=False)
     fediverse.run()
     enforcement.remove_tweets([id])
+    fediverse.run()
     accounts.suspend(user_id=alice.id)
     fediverse.run()
     accounts.restore(user_id=alice.id)

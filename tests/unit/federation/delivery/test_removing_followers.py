@@ -1,5 +1,6 @@
 """Removing a follower ends their follow on their server, and the member's own follow survives."""
 
+from collections import deque
 from datetime import timedelta
 
 import pytest
@@ -132,3 +133,53 @@ def test_a_short_block_whose_response_is_lost_is_still_undone(server, alice, xia
     server.failures.clear()
 
     assert wait(server) == ["Block", "Block", "Undo", "Follow"]
+
+
+@pytest.mark.parametrize("server", [MISSKEY], indirect=True)
+class TestRejectsWithMadeUpIds:
+    @pytest.mark.parametrize("order", [["Reject", "Accept"], ["Accept", "Reject"]], ids="-".join)
+    def test_the_renewed_follow_survives_in_either_order(self, server, alice, xia, pair, order):
+        server.network.end_pauses()
+        server.network.run()
+        responses = {activity["type"]: (person, activity) for person, activity in server.outbox}
+        server.outbox = deque(responses[type] for type in order)
+
+        server.settle()
+
+        assert read_ours(server).follows == server.accepted == {(user_uri(alice.id), xia.uri)}
+
+    def test_the_renewed_follow_survives_while_it_is_queued(self, server, alice, xia, pair):
+        server.network.end_pauses()
+        server.network.run_now()
+        server.network.pass_time(minutes=10)
+
+        server.settle()
+
+        assert read_ours(server).follows == server.accepted == {(user_uri(alice.id), xia.uri)}
+
+    @pytest.mark.parametrize("minutes", [0, 10])
+    def test_a_second_follow_survives_the_response_to_the_undo(self, server, alice, xia, minutes):
+        for act in (accounts.unfollow, accounts.follow):
+            act(follower_id=alice.id, following_id=account_of(xia).id)
+            server.network.run()
+        server.network.pass_time(minutes=minutes)
+
+        server.settle()
+
+        assert read_ours(server).follows == read_theirs(server).follows
+        assert (user_uri(alice.id), xia.uri) in server.accepted
+
+    def test_a_removal_counts_a_minute_after_the_renewal(self, server, alice, xia, pair):
+        wait(server)
+        server.network.pass_time(minutes=1)
+
+        server.remove_follower(xia, user_uri(alice.id))
+        server.settle()
+
+        assert read_ours(server).follows == set()
+
+    def test_a_first_follow_can_be_removed_at_once(self, server, alice, xia):
+        server.remove_follower(xia, user_uri(alice.id))
+        server.settle()
+
+        assert read_ours(server).follows == {(xia.uri, user_uri(alice.id))}

@@ -7,8 +7,9 @@ from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import QueuedMail
-from common.fediverse.ids import tweet_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import DEAD_AFTER, Addressee, Host, SentFollow, SentLike
+from federation.services.delivery import publishing
 from federation.services.pruning import prune_federation
 from notifications.models import MailSetting
 from notifications.services.mailing import mail_unread
@@ -169,3 +170,25 @@ def test_only_a_followed_person_causes_a_mail(
     mail_unread()
 
     assert QueuedMail.objects.exists() is is_followed
+
+
+@pytest.mark.parametrize("tweets_go_first", [False, True])
+def test_a_deleted_accounts_replies_are_deleted_singly_and_first(
+    fediverse, peer, dora, alice, post, monkeypatch, tweets_go_first
+):
+    monkeypatch.setattr(publishing, "MAX_SINGLE_DELETIONS", 2)
+    fediverse.look_up(dora.uri)
+    ids = [int(post(f"@{dora.handle} {text}")) for text in ("one", "two", "three")]
+    post("for nobody there")
+    fediverse.run()
+    fediverse.pass_time(seconds=5)
+    peer.take()
+
+    accounts.delete_user(user_id=alice.id)
+    if tweets_go_first:
+        publishing.publish_deletions({id: id for id in ids})
+    fediverse.run()
+
+    *deletions, last = (activity["object"] for activity in peer.take())
+    assert sorted(tombstone["id"] for tombstone in deletions) == [*map(tweet_uri, ids[1:])]
+    assert last == user_uri(alice.id)

@@ -164,7 +164,7 @@ def test_after_switching_off_a_user_sends_only_rejections(
     fediverse.follow(dora, alice)
     as_alice.patch("/users/me", {"federates": False})
     fediverse.run()
-    assert peer.take_types()[-1] == "Update"
+    assert sorted(peer.take_types()) == ["Block", "Reject", "Undo", "Update"]
 
     as_alice.patch("/users/me", {"bio": "new"})
     fediverse.send(dora, "Follow", user_uri(alice.id))

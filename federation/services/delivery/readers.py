@@ -1,0 +1,67 @@
+"""Sends a restricted post to its readers' own inboxes, so that only today's followers get it.
+
+Some servers ignore a `Reject` and a `Block`. They show a post in their shared inbox to everybody
+who has ever asked to follow its author.
+"""
+
+from collections.abc import Collection, Mapping, Sequence
+
+from common.database.transactions import atomic
+from federation.models import Actor, Delivery, Follower
+from federation.protocol.notes import SharedEntry
+from federation.selectors import entries
+from federation.services.delivery import queueing
+
+# A host with more readers of a post gets it at its shared inbox.
+MAX_PERSONAL_COPIES = 100
+
+
+def split(heads: Sequence[Delivery], shared_entries: Mapping[int, SharedEntry]) -> list[Delivery]:
+    """Replaces the restricted deliveries to shared inboxes by copies, and returns the others."""
+    remaining_rows = []
+    for row in heads:
+        entry = shared_entries.get(row.id)
+        is_candidate = entry and entry.is_restricted and not row.actor_uri
+        if row.is_split:
+            row.delete()
+        elif entry and is_candidate and (inboxes := _list_own_inboxes(entry, row.inbox)):
+            _queue_copies(row, inboxes)
+        else:
+            remaining_rows.append(row)
+    return remaining_rows
+
+
+def drop_unread(entry: SharedEntry, rows: Collection[Delivery]) -> list[Delivery]:
+    """Returns the deliveries of a restricted entry whose inbox still has a reader."""
+    actors = Actor.objects.filter(uri__in=[row.actor_uri for row in rows if row.actor_uri])
+    reader_uris = {actor.uri for actor in entries.find_readers(entry, actors)} if actors else set()
+    shared_inboxes = {row.inbox for row in rows if not row.actor_uri}
+    inboxes = entries.find_inboxes_with_readers(entry, shared_inboxes)
+    return [
+        row
+        for row in rows
+        if (row.actor_uri in reader_uris if row.actor_uri else row.inbox in inboxes)
+    ]
+
+
+def _list_own_inboxes(entry: SharedEntry, inbox: str) -> dict[str, str]:
+    """Returns the readers' inboxes by their ids, or nothing if the shared one must serve them."""
+    inboxes = {
+        actor.uri: actor.own_inbox for actor in entry.actors.values() if actor.inbox == inbox
+    }
+    if not entry.is_direct:
+        follows = Follower.objects.filter(user_id=entry.sender_id, inbox=inbox, is_accepted=True)
+        pairs = follows.values_list("actor__uri", "actor__own_inbox")
+        inboxes |= dict(pairs[: MAX_PERSONAL_COPIES + 1])
+    is_possible = {"", inbox}.isdisjoint(inboxes.values())
+    return inboxes if is_possible and len(inboxes) <= MAX_PERSONAL_COPIES else {}
+
+
+def _queue_copies(row: Delivery, inboxes: Mapping[str, str]) -> None:
+    names = ("kind", "sender_id", "subject_id", "version", "expires_at")
+    columns = {name: getattr(row, name) for name in names}
+    copies = [Delivery(inbox=inbox, actor_uri=uri, **columns) for uri, inbox in inboxes.items()]
+    with atomic("federation"):
+        row.delete()
+        remainder = Delivery(inbox=row.inbox, is_split=True, **columns)
+        queueing.queue([*copies, remainder], even_if_dead=True)
