@@ -14,12 +14,14 @@ from uuid import uuid4
 
 from tests.support.features.federating import Network
 from tests.support.servers.acting_polls import Polls
+from tests.support.servers.caching_peers import Cache
 from tests.support.servers.listing_peers import Listing
 from tests.support.servers.loopback_sites import Exchange, respond
-from tests.support.servers.peers import Person, edit_of, serve_json
+from tests.support.servers.peers import Person, edit_of
 from tests.support.servers.profiles import Profile
 from tests.support.servers.quoting_peers import Quoting
 from tests.support.servers.receiving_peers import Receiving
+from tests.support.servers.synchronizing_peers import add_header
 
 Json: TypeAlias = dict[str, Any]
 Pair: TypeAlias = tuple[str, str]  # the ids of two actors; the first follows or blocks the second
@@ -49,6 +51,7 @@ class Server:
         self.quoting = Quoting(self)
         self.listing = Listing(self)
         self.receiving = Receiving(self)
+        self.cache = Cache(self)
         self._lock = Lock()
         self._signed_at = time.time() - 3000  # each request is signed one second later
         self.inbox_peer.routes["/inbox"] = partial(self._receive, None)
@@ -63,6 +66,7 @@ class Server:
         if self.profile.signs_as_actor:
             person.key_uri = person.uri
         self.listing.add_outbox(person)
+        self.cache.serve(person.document)
         self.people[person.uri] = person
         return person
 
@@ -79,7 +83,8 @@ class Server:
             person, activity = self.outbox.popleft()
             self._signed_at += 1
             date = formatdate(self._signed_at, usegmt=True)
-            response = self.network.post(person, activity, {"date": date})
+            headers = {"date": date} | add_header(self, person, activity)
+            response = self.network.post(person, activity, headers)
             assert response.status_code == 202, response.content
 
     def settle(self) -> None:
@@ -162,7 +167,7 @@ class Server:
         post = person.note(text, published=published, **properties)
         self.listing.add_replies(post)
         self.posts[post["id"]] = post
-        self.peer.routes[urlsplit(post["id"]).path] = serve_json(post)
+        self.cache.serve(post)
         self._publish(person, "Create", dict(post))
         return post
 

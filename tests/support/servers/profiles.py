@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import timedelta
 from typing import Any
 
 
@@ -33,6 +34,10 @@ class Profile:
     # Its people post in a `Group`, which is followed, and which wraps their activities.
     has_communities: bool = False
     forwards_replies: bool = False
+    # It serves an actor or a post unchanged for this long after anybody's request.
+    cache_duration: timedelta = timedelta()
+    # Each post for followers has the signed header `Collection-Synchronization`.
+    synchronizes_followers: bool = False
     lists_replies: bool = False
     # The activities in an outbox have only the ids of their posts.
     lists_only_ids: bool = False
@@ -62,6 +67,8 @@ MASTODON = Profile(
     works_side_by_side=True,
     reports_ended_follows=True,
     forwards_replies=True,
+    cache_duration=timedelta(minutes=3),
+    synchronizes_followers=True,
     lists_replies=True,
     has_polls=True,
     can_quote=True,
