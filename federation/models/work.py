@@ -109,6 +109,8 @@ class Incoming(Waiting):
     activity = models.JSONField()
     # a post for which the activity waits; the signer's later activities pass it meanwhile
     awaited_uri = models.TextField(default="", db_default="")
+    # the signed header `Collection-Synchronization`, until it has been checked
+    synchronization = models.TextField(default="", db_default="")
     # see `Unverified.num_places`
     num_places = models.SmallIntegerField(default=1, db_default=1)
 
@@ -130,9 +132,12 @@ class Refresh(Waiting):
         PROFILE = "profile"
         AVATAR = "avatar"
         DELETION = "deletion"  # somebody else claims that the actor is deleted
+        AGAIN = "again"  # the first fetch after a change may have got a cached copy
 
     actor = models.ForeignKey(Actor, models.CASCADE, related_name="refreshes")
     subject = models.CharField(max_length=8, choices=Subject)
+    # with `AGAIN`: the post that is read in place of the actor
+    post_uri = models.TextField(default="", db_default="")
 
 
 class Download(Waiting):

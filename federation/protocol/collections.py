@@ -23,6 +23,12 @@ def find_next(page: Json) -> Json:
     return get_object(page, "next") or get_object(page, "first")
 
 
+def list_ids(page: Json) -> list[str]:
+    """Returns the items that are plain ids, however many there are."""
+    items = page.get("orderedItems") or page.get("items")
+    return [item for item in items if isinstance(item, str)] if isinstance(items, list) else []
+
+
 def list_post_uris(page: Json) -> Iterator[str]:
     """Yields the ids of the posts, and of the items whose type is not given."""
     for item in list_objects(page, "orderedItems") or list_objects(page, "items"):

@@ -29,6 +29,7 @@ MIN_KEY_BITS, MAX_KEY_BITS = 1024, 8192
 _MAX_HEADER_LENGTH = 5000
 _MAX_SIGNED_BYTES = 8192
 _PARAMETER = re.compile(r'\s*+(\w++)\s*+=\s*+(?:"([^"]*+)"|([^\s",]++))\s*+(?:,|\Z)')
+_SYNCHRONIZATION = re.compile(rb'^"?collection-synchronization"?: ([ -~]*)$', re.MULTILINE)
 
 
 class BadSignature(ValueError):
@@ -53,6 +54,12 @@ class Signature(NamedTuple):
     @property
     def fingerprint(self) -> str:
         return sha256(self.key_uri.encode() + self.signed_text + self.value).hexdigest()
+
+    @property
+    def synchronization(self) -> str:
+        """The header `Collection-Synchronization` if the signature covers it, or ""."""
+        match = _SYNCHRONIZATION.search(self.signed_text)
+        return match[1].decode() if match else ""
 
     def is_by(self, pem: str) -> bool:
         key = find_public_key(pem)

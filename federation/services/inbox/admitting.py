@@ -113,6 +113,7 @@ def admit_activity(signature: Signature, document: Json) -> None:
         signer=signer,
         signed_at=signature.signed_at,
         activity=values,
+        synchronization=signature.synchronization,
         num_places=pool.count_places(signature, values),
     )
     with suppress(IntegrityError):  # the signer was deleted meanwhile

@@ -24,7 +24,15 @@ from federation.selectors.rows import find_all, find_first
 from federation.services import batching, reports
 from federation.services.delivery import following
 from federation.services.fetching import Fetcher, Task
-from federation.services.inbox import groups, moves, quoting, receiving_posts, undoable, votes
+from federation.services.inbox import (
+    followers,
+    groups,
+    moves,
+    quoting,
+    receiving_posts,
+    undoable,
+    votes,
+)
 from federation.services.remote import actors, profile_urls, refresh_queue
 from federation.services.runner import Work
 
@@ -57,6 +65,8 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
     if not signer.may_talk:
         raise Dropped("barred_host")
 
+    if row.synchronization:
+        yield from followers.synchronize(row, fetcher)
     activity = votes.recognize(row, activity)
     if activity.type in (SAVE_POST, DELETE_POST):
         if not (yield from receiving_posts.apply(row, activity, fetcher)):

@@ -116,9 +116,8 @@ def _store_fetch(row: KeyFetch) -> None:
 
 def _promote(row: Unverified) -> bool:
     """Takes the request out of the pool if a stored key verifies it."""
-    signer = admitting.find_signer(
-        Signature(row.key_uri, bytes(row.signed_text), bytes(row.signature), row.signed_at)
-    )
+    signature = Signature(row.key_uri, bytes(row.signed_text), bytes(row.signature), row.signed_at)
+    signer = admitting.find_signer(signature)
     if signer is None:
         return False
     if fetched := catching_up.read_row(row):
@@ -132,6 +131,7 @@ def _promote(row: Unverified) -> bool:
                 signer=signer,
                 signed_at=row.signed_at,
                 activity=row.activity,
+                synchronization=signature.synchronization,
                 num_places=row.num_places,
             )
             admitting.add_verified(verified_row)
