@@ -17,11 +17,12 @@ from federation.protocol.incoming import DELETE_POST, WRAPPED_DELETE, Activity
 from federation.protocol.posts import Post, read_post
 from federation.services import batching
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, posts, quotes
+from federation.services.remote import actors, posts, quotes, refresh_queue
 from grpc_services.clients import remote_tweets
 
 # A reply waits once, and this long, for a parent that may still come.
 PARENT_WAIT = timedelta(minutes=1)
+_FETCH_WAIT = timedelta(seconds=15)  # for the result of a fetch that is due
 _MAX_FETCH_RETRIES = 5  # the last one comes after a quarter of an hour
 _FOLLOWED_SQL = """
 WITH actor (id) AS (SELECT unnest(%(ids)s)) SELECT id FROM actor
@@ -61,6 +62,10 @@ def stepping_aside(row: Incoming, activity: Activity) -> Iterator[None]:
 
 def _save_signed(row: Incoming, post: Post, fetcher: Fetcher) -> Task[bool]:
     author, may_wait = row.signer, not row.awaited_uri
+    if author.is_suspended and (due_at := refresh_queue.find_second_fetch(author)):
+        due_at = max(due_at, timezone.now()) + _FETCH_WAIT  # the suspension may have ended
+        Incoming.objects.filter(id=row.id).update(awaited_uri=post.uri, due_at=due_at)
+        return False
     try:
         is_wanted = yield from _require_wanted(post, author)
         yield from actors.prepare(author, fetcher)
@@ -115,7 +120,14 @@ def _save_from_origin(activity: Activity, fetcher: Fetcher) -> Task[None]:
         raise Dropped("wrong_origin")
     is_wanted = yield from _require_wanted(post, known_author)
     author = yield from actors.resolve(post.author_uri, fetcher)
+    may_be_cached = (
+        activity.post["version"] > post.version
+        if activity.post
+        else bool(remote_tweets.find_post(post.uri))
+    )
     yield from posts.store(post, author, fetcher, is_wanted=is_wanted)
+    if may_be_cached:
+        refresh_queue.queue_second_fetch(author, post.uri)
 
 
 def _require_wanted(post: Post, author: Actor | None) -> Task[bool]:

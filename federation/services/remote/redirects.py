@@ -2,11 +2,13 @@
 
 from contextlib import suppress
 
+from django.utils import timezone
+
 from federation.errors import REFUSALS, Dropped
 from federation.models import Actor
 from federation.protocol import uris
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors
+from federation.services.remote import actors, refresh_queue
 from grpc_services.clients import remote_people, sharing
 
 
@@ -22,5 +24,7 @@ def update_notice(actor: Actor, fetcher: Fetcher) -> Task[None]:
     elif actor.moved_to_uri:
         with suppress(Dropped):
             target_id = (yield from actors.resolve(actor.moved_to_uri, fetcher)).id
+    elif (due_at := refresh_queue.find_second_fetch(actor)) and due_at > timezone.now():
+        return  # a cached copy may be older than the move, so the second fetch decides
     with suppress(*REFUSALS):  # the account was deleted meanwhile
         remote_people.set_move_notice(user_id=actor.id, target_id=target_id)

@@ -1,18 +1,21 @@
-"""Reads profiles and avatars in the background, so that no activity waits for them."""
+"""Reads profiles, avatars and edited posts in the background, so that no activity waits for them."""
 
 from common.errors import Invalid, TooMany
 from federation.errors import Dropped, Missing
 from federation.models import Actor, Job, Refresh
+from federation.protocol.posts import read_post
 from federation.selectors import policies
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, looking_up, redirects, restricting
+from federation.services.remote import actors, looking_up, posts, redirects, restricting
 from federation.services.runner import Work
 from grpc_services.clients import accounts, remote_people
 
 
 def refresh(row: Refresh, fetcher: Fetcher) -> Task[None]:
     actor = row.actor
-    if row.subject != Refresh.Subject.AVATAR:
+    if row.post_uri:
+        yield from _refresh_post(row.post_uri, actor, fetcher)
+    elif row.subject != Refresh.Subject.AVATAR:
         expects_deletion = row.subject == Refresh.Subject.DELETION
         try:
             yield from actors.refresh(actor, fetcher, expects_deletion=expects_deletion)
@@ -28,6 +31,13 @@ def refresh(row: Refresh, fetcher: Fetcher) -> Task[None]:
             yield from _store_avatar(actor, url, fetcher)
             return  # the row is handled again, because the profile may have changed meanwhile
     row.delete()
+
+
+def _refresh_post(uri: str, author: Actor, fetcher: Fetcher) -> Task[None]:
+    if posts.find_unrestricted(uri):
+        post = read_post((yield from fetcher.get_document(uri)))
+        if post.author_uri == author.uri:
+            yield from posts.store(post, author, fetcher, is_wanted=False)
 
 
 def _store_avatar(actor: Actor, url: str, fetcher: Fetcher) -> Task[None]:

@@ -111,6 +111,21 @@ class Story:
         self.server.edit(self.her_post, "Much snow")
         assert {"Where is it?", "Much snow"} <= set(self.agree().posts.values())
 
+    def change_profile(self):
+        self.server.cache.read(self.xia.document)
+        self.xia.document["summary"] = "Gardener"
+        self.server.network.send(self.xia, "Update", self.xia.document)
+        self.server.network.pass_time(minutes=5)
+        self.agree()
+        assert account_of(self.xia).bio == "Gardener"
+
+    def miss_a_removal(self):
+        self.server.remove_follower(self.xia, self.alice_uri)
+        self.server.outbox.clear()
+        post = self.server.post(self.xia, "Not for alice", to=self.xia.followers)
+        del self.server.posts[post["id"]]  # the site must not have it
+        assert (self.alice_uri, self.xia.uri) not in self.agree().follows
+
     def vote(self):
         hers = self.server.polls.ask(self.xia, OPTIONS)
         body = {"content": "Which?", "poll": {"options": OPTIONS, "multiple": True}}
@@ -209,6 +224,7 @@ def test_both_sides_agree_throughout_a_whole_story(serve, profile, alice, as_ali
     story.like()
     story.quote()
     story.edit()
+    story.change_profile()
     if profile.has_polls:
         story.vote()
     if profile.can_follow:
@@ -221,6 +237,9 @@ def test_both_sides_agree_throughout_a_whole_story(serve, profile, alice, as_ali
     story.follow()
     story.unfollow()
     story.follow()
+    if profile.synchronizes_followers:
+        story.miss_a_removal()
+        story.follow()
     if profile.can_move:
         story.move()
     story.delete()

@@ -295,6 +295,8 @@ def test_a_redirect_sets_and_clears_the_notice_and_moves_nobody(fediverse, alice
 
     del dora.document["movedTo"]
     fediverse.send(dora, "Update", dora.document)
+    fediverse.pass_time(minutes=4)  # the first response may come from a cache
+    fediverse.run()
     assert account_of(dora).moved_to_id is None
 
 
