@@ -6,7 +6,7 @@ from django.utils import timezone
 
 from common.database.transactions import atomic
 from federation.errors import Dropped, Missing, Postponed, UrlFailed
-from federation.models import Actor, Incoming, Job, KeyFetch, Unverified
+from federation.models import Actor, ActorKey, Incoming, Job, KeyFetch, Unverified
 from federation.protocol import uris
 from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.properties import get_text, get_type, get_uri
@@ -19,6 +19,8 @@ from federation.services.remote import actors, refresh_queue
 from federation.services.runner import PostponedUntil, Work
 
 KEY_FETCH_INTERVAL = timedelta(hours=1)
+# The owner of a key may replace it. This is longer than Mastodon caches an actor.
+LISTED_KEY_INTERVAL = timedelta(minutes=5)
 # The pauses after the first failed fetches. Later ones are `KEY_FETCH_INTERVAL` apart.
 _FIRST_PAUSES = (timedelta(minutes=1), timedelta(minutes=10))
 _DELETION_WAIT = timedelta(hours=1)
@@ -28,7 +30,7 @@ def verify(row: Unverified, fetcher: Fetcher) -> Task[None]:
     if _promote(row):
         return
     if key_fetch := admitting.find_key_fetch(row.key_uri):
-        if key_fetch.has_failed:
+        if key_fetch.has_failed or _may_have_new_key(row):
             raise PostponedUntil(key_fetch.expires_at)
         raise Dropped("bad_signature")
     if _is_strangers_deletion(row):
@@ -54,11 +56,19 @@ def verify(row: Unverified, fetcher: Fetcher) -> Task[None]:
     # Later requests are verified at once. One transaction keeps them from overtaking these.
     # A GET needs other services, so it waits for its turn in the lane.
     pooled_rows = Unverified.objects.filter(lane_id=row.lane_id, key_uri=row.key_uri)
+    is_listed = uris.find_url(row.key_uri) in map(uris.find_url, (owner.uri, *owner.pems))
     with atomic("federation"):
-        _record_fetch(row.key_uri)
+        _record_fetch(row.key_uri, LISTED_KEY_INTERVAL if is_listed else KEY_FETCH_INTERVAL)
         actors.store_keys(actors.get_or_create(owner), owner)
         for pooled_row in pooled_rows.filter(fetched_user_id=None):
             _promote(pooled_row)
+
+
+def _may_have_new_key(row: Unverified) -> bool:
+    """Lets a known person's activity wait for one more fetch, in case the key was a cached one."""
+    if row.num_failures or not row.activity or not pool.is_half_empty(row.lane_id):
+        return False
+    return ActorKey.objects.filter(uri=row.key_uri).exclude(actor__handle="").exists()
 
 
 def _is_strangers_deletion(row: Unverified) -> bool:
@@ -88,8 +98,8 @@ def _fetch_owner(key_uri: str, fetcher: Fetcher) -> Task[ActorDocument]:
     return owner
 
 
-def _record_fetch(key_uri: str) -> None:
-    expires_at = timezone.now() + KEY_FETCH_INTERVAL
+def _record_fetch(key_uri: str, interval: timedelta = KEY_FETCH_INTERVAL) -> None:
+    expires_at = timezone.now() + interval
     _store_fetch(
         KeyFetch(url=uris.find_url(key_uri) or "", expires_at=expires_at, has_failed=False)
     )
