@@ -1,15 +1,30 @@
-"""Describes remote actors to the accounts service, which decides on aliases and moves."""
+"""Finds remote actors, and describes them to the accounts service for aliases and moves."""
 
 from collections.abc import Collection
 from datetime import timedelta
 
 from django.utils import timezone
 
-from federation.models import Actor
+from federation.models import Actor, Stamp
 from federation.selectors import policies
+from grpc_services.clients import remote_tweets
 from grpc_services.clients.federation import RemoteActor
 
 FRESH_DURATION = timedelta(minutes=10)
+_MAX_NEIGHBOURS = 3
+
+
+def list_author_uris(uri: str) -> list[str]:
+    """Returns the author of the stored post or stamp with this id, or nobody."""
+    known_post = remote_tweets.find_post(uri)
+    ids = [known_post.user_id] if known_post else Stamp.objects.filter(uri=uri).values("actor_id")
+    return list(Actor.objects.filter(id__in=ids).values_list("uri", flat=True)[:1])
+
+
+def list_neighbour_uris(actor: Actor) -> list[str]:
+    """Returns a few other actors of the same host, the most recently read first."""
+    others = Actor.objects.filter(host=actor.host).exclude(id=actor.id).exclude(fetched_at=None)
+    return list(others.order_by("-fetched_at").values_list("uri", flat=True)[:_MAX_NEIGHBOURS])
 
 
 def describe_actors(user_ids: Collection[int]) -> list[RemoteActor]:

@@ -6,8 +6,9 @@ response has arrived, so one thread and one database connection serve many hosts
 
 import re
 import time
-from collections.abc import Generator
+from collections.abc import Generator, Iterable
 from concurrent.futures import Future
+from contextlib import suppress
 from typing import Any, TypeAlias, TypeVar
 
 from django.conf import settings
@@ -20,6 +21,7 @@ from federation.protocol import host_meta, properties, signatures, uris
 from federation.protocol.properties import get_text, get_type
 from federation.protocol.remote_actors import read_webfinger
 from federation.selectors import policies
+from federation.selectors.actors import list_author_uris
 from federation.services import keys
 from grpc_services.clients.remote_people import MAX_AVATAR_BYTES
 from hydration.shapes import Json
@@ -57,13 +59,30 @@ class Fetcher:
             raise Dropped("wrong_origin")
         return document
 
-    def find_document(self, uri: str) -> Task[Json | None]:
-        """Works like `get_document`, and returns None if the host says that it is gone."""
+    def find_document(self, uri: str, *, author_uri: str = "") -> Task[Json | None]:
+        """Works like `get_document` for a post or a stamp, and returns None if it is gone.
+
+        Only a document that the site has not stored needs `author_uri`.
+        """
         try:
             document = yield from self.get_document(uri)
-        except Missing:
+        except Missing as error:
+            yield from self.confirm(error, [author_uri] if author_uri else list_author_uris(uri))
             return None
         return None if get_type(document, ["Tombstone"]) else document
+
+    def confirm(self, error: Missing, actor_uris: Iterable[str]) -> Task[None]:
+        """Raises `Postponed` after a 404, unless its host still serves one of these actors.
+
+        A proxy may respond to everything with 404 while its server is down. A 410 counts at once.
+        """
+        if error.is_gone:
+            return
+        for uri in actor_uris:
+            with suppress(Dropped):
+                yield from self.get_document(uri)
+                return
+        raise Postponed("the host serves no actor, so it may be down")
 
     def get_page(self, url: str, *, host: str) -> Task[Json]:
         """Returns a collection or one of its pages from this host. Its id need not be its URL."""

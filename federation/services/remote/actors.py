@@ -14,6 +14,7 @@ from federation.models import Actor, ActorKey, BarredActor, Refresh, SentBlock
 from federation.protocol import uris
 from federation.protocol.remote_actors import ActorDocument, read_actor
 from federation.selectors import policies
+from federation.selectors.actors import list_neighbour_uris
 from federation.services import batching
 from federation.services.delivery import holders
 from federation.services.fetching import Fetcher, Task
@@ -117,6 +118,7 @@ def refresh(actor: Actor, fetcher: Fetcher, *, expects_deletion: bool = False) -
         document = read_actor((yield from fetcher.get_document(actor.uri)))
     except Missing as error:
         if error.is_gone or expects_deletion:
+            yield from fetcher.confirm(error, list_neighbour_uris(actor))
             delete(actor)
         raise
     yield from _apply_document(actor, document, fetcher)

@@ -82,7 +82,7 @@ def _check_stamp(uri: str, post: Post, quoted: Tweet, fetcher: Fetcher) -> Task[
     author = Actor.objects.filter(id=quoted.user_id).first()
     if author is None or uris.host_of(uri) != author.host:
         return Quote(quoted)
-    stamp = yield from fetcher.find_document(uri)
+    stamp = yield from fetcher.find_document(uri, author_uri=author.uri)
     if stamp is None:
         return Quote(quoted, "revoked")
     if quotes.is_stamp(stamp, author_uri=author.uri, quote_uri=post.uri, quoted_uri=quoted.uri):
