@@ -101,14 +101,25 @@ class _Filler:
         author = yield from actors.resolve(post.author_uri, self._fetcher)
         yield from posts.store(post, author, self._fetcher, is_wanted=True)
         self.has_news = tweets.get_tweets([tweet.id]) != [tweet]
+        yield from self._add_replies(post, document)
 
+    def _add_replies(self, post: Post, document: Json) -> Task[None]:
+        """Goes level by level. It looks below a known reply only when no new one is left."""
         parents, num_new = deque([(post, document)]), 0
-        while parents and num_new < MAX_NEW_REPLIES:
+        known_uris: deque[str] = deque()
+        while (parents or known_uris) and num_new < MAX_NEW_REPLIES:
+            if not parents:
+                if self._fetcher.is_exhausted:
+                    return
+                with _skipping_failure(uri := known_uris.popleft()):
+                    parents.append((yield from self._fetch_post(uri)))
+                continue
             parent, document = parents.popleft()
             reply_uris: list[str] = []
             with _skipping_failure(parent.uri):
                 reply_uris = yield from self._list_posts(document, "replies")
             known_ids = remote_tweets.find_ids(reply_uris)
+            known_uris += _list_open(parent, known_ids)
             for uri in reply_uris:
                 if uri in known_ids or uris.host_of(uri) == uris.own_host():
                     continue
@@ -164,6 +175,18 @@ class _Filler:
             post_uris |= dict.fromkeys(collections.list_post_uris(page))
             page = collections.find_next(page)
         return [*post_uris][:limit]
+
+
+def _list_open(parent: Post, ids: dict[str, int]) -> list[str]:
+    """Returns those of the stored posts that answer the parent, and are public or unlisted."""
+    known_parent = remote_tweets.find_post(parent.uri) if ids else None
+    return [
+        reply.uri
+        for reply in tweets.get_tweets(ids.values())
+        if known_parent
+        and reply.parent_id == known_parent.id
+        and permissions.fill_thread.allows(is_remote=True, visibility=reply.visibility)
+    ]
 
 
 def _is_known(uri: str) -> bool:

@@ -158,3 +158,39 @@ def test_a_thread_is_filled_once_in_fifteen_minutes(root, dora, open_thread):
     let_time_pass(timedelta(hours=25))
     pruning.prune_federation()
     assert Fill.objects.count() == 0
+
+
+def test_a_thread_is_filled_below_the_replies_that_are_known(
+    fediverse, root, dora, emil, open_thread
+):
+    second = dora.note("second", inReplyTo=root["id"])
+    third = dora.note("third", inReplyTo=second["id"])
+    fediverse.look_up(third["id"])
+    add_replies(root, second)
+    add_replies(second, third)
+    add_replies(third, emil.note("answer", inReplyTo=third["id"]), second)
+
+    open_thread()
+
+    assert stored_texts() == ["answer", "root", "second", "third"]
+
+
+def test_new_replies_come_before_those_below_known_ones(fediverse, root, dora, open_thread):
+    known, new = (dora.note(text, inReplyTo=root["id"]) for text in ("known", "new"))
+    fediverse.look_up(known["id"])
+    add_replies(root, known, new)
+    add_replies(known, dora.note("left out", inReplyTo=known["id"]))
+    add_replies(new, *(dora.note("nested", inReplyTo=new["id"]) for _ in range(59)))
+
+    open_thread()
+
+    assert stored_texts() == ["known", *["nested"] * 59, "new", "root"]
+
+
+def test_a_known_reply_for_followers_is_not_fetched(fediverse, root, dora, follow, open_thread):
+    add_replies(root, fediverse.publish(dora, inReplyTo=root["id"], to=dora.followers))
+    dora.peer.received.clear()
+
+    open_thread()
+
+    assert len(dora.peer.received) == 1
