@@ -17,7 +17,7 @@ from federation.protocol.incoming import DELETE_POST, WRAPPED_DELETE, Activity
 from federation.protocol.posts import Post, read_post
 from federation.services import batching
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, posts, quotes, refresh_queue
+from federation.services.remote import actors, posts, quotes, refresh_queue, restoring
 from grpc_services.clients import remote_tweets
 
 # A reply waits once, and this long, for a parent that may still come.
@@ -77,12 +77,24 @@ def _save_signed(row: Incoming, post: Post, fetcher: Fetcher) -> Task[bool]:
     except Dropped as error:
         if error.reason == "not_permitted" and (yield from _free_uri(post.uri, author, fetcher)):
             return False  # the row is handled again
+        if error.reason == "undone" and _may_be_restored(post, author):
+            with stepping_aside(row, Activity(**row.activity)):
+                restore = restoring.restore(post.uri, fetcher, post.version, is_wanted=is_wanted)
+                if (yield from restore):
+                    return True
         if post.version:  # an earlier version may name a reader whom this one has removed
             posts.withdraw(post.uri, author, post.version)
         raise
     if post.is_restricted:
         author.incoming.filter(awaited_uri=post.uri).update(due_at=timezone.now())
     return True
+
+
+def _may_be_restored(post: Post, author: Actor) -> bool:
+    """Keeps a late copy of a version that the site has had from causing a request."""
+    known_post = remote_tweets.find_post(post.uri)
+    is_later = post.version > (known_post.version if known_post else 0)
+    return is_later and not post.is_restricted and posts.is_deleted_by(author, post.uri)
 
 
 def _free_uri(uri: str, author: Actor, fetcher: Fetcher) -> Task[bool]:

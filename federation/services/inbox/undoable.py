@@ -15,7 +15,7 @@ from common.database.transactions import atomic
 from common.fediverse.ids import tweet_uri
 from common.ids import new_id
 from federation import permissions
-from federation.errors import REFUSALS, Dropped
+from federation.errors import REFUSALS, Dropped, Postponed
 from federation.models import Actor, Delivery, Key, Kind, ReceivedActivity
 from federation.protocol.incoming import RESTRICTED_ANNOUNCE, Activity
 from federation.selectors import entries
@@ -23,7 +23,7 @@ from federation.selectors.entries import has_ever_shared
 from federation.services.delivery import following, holders, keeping, queueing, relations
 from federation.services.fetching import Fetcher, Task
 from federation.services.inbox import signed_times
-from federation.services.remote import actors, locked_reposts, posts
+from federation.services.remote import actors, locked_reposts, posts, restoring
 from grpc_services.clients import remote_people, remote_tweets, sharing, tweets
 from grpc_services.clients.remote_people import RelationKind
 from grpc_services.clients.sharing import LocalProfile
@@ -57,6 +57,8 @@ def apply(
     except REFUSALS:
         if activity.type == "Follow":
             _reject(actor, activity, row)
+        elif activity.post_uri and (yield from restoring.restore(activity.post_uri, fetcher)):
+            raise Postponed("the post has returned as a new tweet") from None
         raise Dropped("not_permitted") from None
 
     with atomic("federation"):

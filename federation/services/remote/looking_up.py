@@ -9,7 +9,14 @@ from federation.protocol.posts import POST_TYPES, read_post
 from federation.protocol.properties import get_type
 from federation.protocol.remote_actors import read_actor
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, fill_queue, posts, redirects, refresh_queue
+from federation.services.remote import (
+    actors,
+    fill_queue,
+    posts,
+    redirects,
+    refresh_queue,
+    restoring,
+)
 from federation.services.runner import Work
 from grpc_services.clients import enforcement, remote_tweets
 from hydration.shapes import Json
@@ -42,13 +49,14 @@ def look_up_handle(handle: str, fetcher: Fetcher) -> Task[Actor]:
 
 def look_up_url(url: str, fetcher: Fetcher) -> Task[tuple[int, int | None]]:
     """Returns the id of the person or the author, and that of the post."""
-    if known_post := remote_tweets.find_post(url):
+    if (known_post := remote_tweets.find_post(url)) and not restoring.may_return(known_post):
         return known_post.user_id, known_post.id
     document = yield from fetcher.get_document_of_page(url)
     if not get_type(document, POST_TYPES):
         return (yield from _store_person(document, fetcher)).id, None
     post = read_post(document)
     author = yield from actors.resolve(post.author_uri, fetcher)
+    restoring.forget_deletion(post, author)
     return author.id, (yield from posts.store(post, author, fetcher, is_wanted=True))
 
 
