@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from federation.errors import Dropped
 from federation.protocol import polls, quotes, texts, uris
-from federation.protocol.posts import PUBLIC_NAMES, read_post
+from federation.protocol.posts import POST_TYPES, PUBLIC_NAMES, read_post
 from federation.protocol.properties import (
     get_object,
     get_prose,
@@ -55,7 +55,8 @@ class Activity(NamedTuple):
     is_undone: bool = False
     # a post on another server, or a local user's profile, which the worker turns into `target_id`
     post_uri: str = ""
-    # the fields of `Post`, if the activity contains it; for a restricted `Announce`, only `to`
+    # the fields of `Post`, if the activity contains it; for a restricted `Announce`, only `to`.
+    # It is empty for an `Update` of an unknown type, which matters only if the post is stored.
     post: Json | None = None
     follow_id: int = 0  # the `SentFollow` that an `Accept` or a `Reject` names, if any
     # Only a `Flag` has these.
@@ -146,6 +147,8 @@ def _read_post_change(document: Json, type: str, actor_uri: str) -> Activity:
         raise Dropped("malformed")
     if type == "Delete":
         return Activity(DELETE_POST, actor_uri, post_uri=post_uri)
+    if type == "Update" and object.get("type") and not get_type(object, POST_TYPES):
+        return Activity(SAVE_POST, actor_uri, post_uri=post_uri, post={})
     post = as_json(read_post(object, document)) if object.keys() - {"id", "type"} else None
     return Activity(SAVE_POST, actor_uri, post_uri=post_uri, post=post)
 

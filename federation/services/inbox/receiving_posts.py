@@ -127,6 +127,8 @@ def _save_from_origin(activity: Activity, fetcher: Fetcher) -> Task[None]:
     known_author = Actor.objects.filter(uri=activity.actor_uri).first()
     if activity.post:
         yield from _require_wanted(Post(**activity.post), known_author)
+    elif activity.post is not None and not posts.find_unrestricted(activity.post_uri):
+        raise Dropped("unsupported")
     post = read_post((yield from fetcher.get_document(activity.post_uri)))
     if post.author_uri != activity.actor_uri:
         raise Dropped("wrong_origin")

@@ -7,7 +7,7 @@ import pytest
 from common.fediverse.ids import tweet_uri
 from tests.support.features.federating import tweet_of
 from tests.support.servers.loopback_sites import hang, respond
-from tests.support.servers.peers import Person, serve_json
+from tests.support.servers.peers import Person, edit_of, serve_json
 from tweets.models import Tweet
 
 
@@ -117,3 +117,19 @@ def test_a_strangers_wrapped_deletion_causes_no_request(fediverse, group, dora, 
     fediverse.send(group, "Announce", dora.activity("Delete", parent["id"]))
 
     assert dora.peer.received == []
+
+
+def test_an_update_with_an_unknown_type_makes_us_fetch_a_stored_post(fediverse, dora, parent):
+    parent |= edit_of(parent, content="edited")
+
+    fediverse.send(dora, "Update", parent | {"type": "Comment", "content": "not read"})
+
+    assert list_texts() == ["edited"]
+
+
+def test_an_update_of_an_unknown_thing_causes_no_request(fediverse, dora, follow, results):
+    dora.peer.received.clear()
+
+    fediverse.send(dora, "Update", dora.note() | {"type": "Edition"})
+
+    assert (dora.peer.received, results()["unsupported"]) == ([], 1)
