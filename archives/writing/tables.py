@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 
+from common.fediverse.ids import tweet_uri
 from grpc_services.clients.own_data import Row
 
 # A spreadsheet evaluates a cell as a formula if it begins with one of these signs. Depending on its
@@ -37,6 +38,11 @@ def _handle(user: Row) -> str:
     return name if "@" in name else f"{name}@{site_host()}"
 
 
+def _link(tweet_id: str) -> str:
+    """Returns the tweet's ActivityPub id if it has one, because Mastodon imports no other URL."""
+    return tweet_uri(tweet_id) if settings.FEDERATES else f"{site_url()}/t/{tweet_id}"
+
+
 def _flag(value: bool) -> str:
     return "true" if value else "false"
 
@@ -55,9 +61,7 @@ TABLES = {
         lambda row: [(_handle(row), _flag(row["hides_notifications"]))],
         ("Account address", "Hide notifications"),
     ),
-    "bookmarks": Table(
-        "bookmarks.csv", lambda row: [(row.get("uri") or f"{site_url()}/t/{row['tweet_id']}",)]
-    ),
+    "bookmarks": Table("bookmarks.csv", lambda row: [(row.get("uri") or _link(row["tweet_id"]),)]),
     "lists": Table(
         "lists.csv", lambda row: [(row["name"], _handle(member)) for member in row["members"]]
     ),

@@ -10,13 +10,13 @@ from accounts import services as accounts
 from accounts.models import Block, FollowRequest, ListMember, Mute
 from archives.models import UNFINISHED_STATES, Job, Problem
 from archives.services import running
-from common.fediverse.ids import user_uri
+from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Failure, ImportLookup
 from federation.services import site
 from federation.services.remote import import_lookups, import_queue
 from grpc_services.clients.federation import look_up_for_import
 from tests.support.features import jobs
-from tests.support.features.federating import account_of, share, tweet_of
+from tests.support.features.federating import SITE_URL, account_of, share, tweet_of
 from tests.support.servers.loopback_sites import respond
 from tests.support.servers.peers import Person, serve_json
 from tweets.models import Bookmark, Tweet
@@ -170,6 +170,20 @@ def test_bookmarked_posts_are_fetched(run_import, peer, dora):
 
     assert causes == [Failure.NO_POST.label] * 2
     assert Bookmark.objects.get().tweet_id == tweet_of(note).id
+
+
+def test_the_bookmark_of_a_members_tweet_is_exported_as_its_id(as_alice, post):
+    as_alice.post(f"/tweet/{(id := post())}/bookmark")
+
+    assert jobs.export(as_alice).read("bookmarks.csv").decode() == f"{tweet_uri(id)}\n"
+
+
+@pytest.mark.parametrize("path", ["/t/", "/ap/tweets/"])
+def test_a_bookmark_may_name_a_members_tweet_by_its_page_or_its_id(run_import, post, path):
+    id = post()
+
+    assert run_import(f"{SITE_URL}{path}{id}", name="bookmarks.csv") == []
+    assert Bookmark.objects.get().tweet_id == int(id)
 
 
 def test_a_bookmark_does_not_reveal_anothers_message(run_import, fediverse, dora, bob):
