@@ -19,6 +19,7 @@ from grpc_services.domain.constants import (
     PUBLIC,
     VISIBILITIES,
 )
+from grpc_services.domain.full_texts import MAX_WARNING_LENGTH
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.requests import check_no_nul, check_size, read_cursor, read_ids, read_option
 from messaging import wakeup
@@ -161,7 +162,7 @@ def _check_post(post: remote_tweets.RemotePost) -> None:
     read_option("consent", post.consent, get_args(remote_tweets.Consent))
     read_option("quote_policy", post.quote_policy, ("", *POLICY_CHOICES["quote_policy"]))
     check_size("text", post.text, remote_tweets.MAX_TEXT_LENGTH)
-    check_size("content_warning", post.content_warning, remote_tweets.MAX_WARNING_LENGTH)
+    check_size("content_warning", post.content_warning, MAX_WARNING_LENGTH)
     check_size("language", post.language, 3)
     check_size("mentions", post.mentions, MAX_RECIPIENTS)
     check_size("files", post.files, remote_tweets.MAX_FILES)

@@ -41,6 +41,7 @@ from archives.reading.zips import Zip
 from common.text import html_text
 from common.text.invisible import is_invisible
 from grpc_services.domain.constants import GENERAL_WARNING
+from grpc_services.domain.full_texts import fit_warning
 
 OUTBOX_PATTERN = r"outbox\.json"
 START_PATTERN = re.compile(r'(?s:.*?)(?<!\\)"orderedItems"\s*:\s*\[')
@@ -59,7 +60,6 @@ _LOCAL_ONLY_MESSAGE = (
     "this post ends with the eye emoji, which marks local-only posts, so it is not made public"
 )
 _MEDIA_FOLDER = "media_attachments/"
-_MAX_WARNING_LENGTH = 100  # this site's limit, in characters
 _HEAD_BYTES = 4096
 _UNREADABLE_WARNING_MESSAGE = "the content warning can't be read, so it is left out"
 _NO_ITEMS_PATTERN = re.compile(rb'"orderedItems"\s*:\s*\[\s*\]')
@@ -143,8 +143,7 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
     warning = " ".join(optional_text(summary).split())
     if is_invisible(optional_text(summary)):
         warning = GENERAL_WARNING
-    elif len(warning) > _MAX_WARNING_LENGTH:
-        text, warning = f"{warning}\n\n{text}", f"{warning[: _MAX_WARNING_LENGTH - 1]}…"
+    warning, text = fit_warning(warning, text)
     attachments = [
         _find_attachment(entry, zip, folder) for entry in objects_of(post.get("attachment"))
     ]

@@ -13,7 +13,7 @@ from common.fediverse.ids import MEDIA_TYPES
 from common.limits.media import MAX_ALT_LENGTH
 from common.text import html_text
 from common.text.cutting import cut
-from common.text.invisible import is_invisible
+from common.text.invisible import is_invisible, to_line
 from common.times import to_ms
 from federation.errors import Dropped
 from federation.protocol import polls, quotes, texts, uris
@@ -31,7 +31,6 @@ from grpc_services.clients.remote_tweets import (
     MAX_FILES,
     MAX_TEXT_LENGTH,
     MAX_URL_LENGTH,
-    MAX_WARNING_LENGTH,
     RemoteFile,
     format_cut,
 )
@@ -44,15 +43,17 @@ from grpc_services.domain.constants import (
     UNLISTED,
     Visibility,
 )
+from grpc_services.domain.full_texts import fit_warning
 from hydration.shapes import Json
 
-# These types become a title and a link.
+# Unless they are restricted, these types become a title, an excerpt and a link.
 _LINKED_TYPES = ("Article", "Page", "Video", "Audio", "Image", "Event")
 POST_TYPES = ("Note", "Question", *_LINKED_TYPES)
 PUBLIC_NAMES = (uris.EVERYONE, "as:Public", "Public")
 _MAX_HTML_LENGTH = 40_000
-_MAX_PUBLIC_TEXT_LENGTH = 2 * MAX_CONTENT_LENGTH  # only a direct message needs `MAX_TEXT_LENGTH`
+_MAX_PUBLIC_TEXT_LENGTH = 2 * MAX_CONTENT_LENGTH  # a restricted post needs `MAX_TEXT_LENGTH`
 _MAX_TITLE_LENGTH = 300
+_MAX_EXCERPT_LENGTH = 500
 _MAX_HASHTAGS = 10
 _HASHTAG = re.compile(r"(?!\d+$)\w{1,50}")
 _LANGUAGE = re.compile("(?!und)[a-z]{2,3}(?![a-z])")
@@ -102,20 +103,26 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
     if not _is_valid(uri := get_text(document, "id")):
         raise Dropped("malformed")
     author_uri, url = _read_author(document, activity), _read_page(document, uri)
+    addressing = document if document.get("to") or document.get("cc") else activity or {}
+    to, cc = _read_addressees(addressing, "to"), _read_addressees(addressing, "cc")
+    is_restricted = uris.EVERYONE not in (*to, *cc)
     mentions = dict(islice(_read_mentions(document), MAX_RECIPIENTS))
     attachments = list_objects(document, "attachment")
     files = [*map(_read_attachment, attachments)]
     summary = get_prose(document, "summary")
     # The summary of a linked type is an abstract, unless the post is sensitive.
     has_warning = get_flag(document, "sensitive") if type in _LINKED_TYPES else bool(summary)
-    warning, abstract = (texts.from_summary(summary), "") if has_warning else ("", summary)
-    if type in _LINKED_TYPES:
-        text = f"{_read_title(document, abstract)}\n{url}".strip()
+    summary = texts.from_summary(summary)
+    warning, abstract = (summary, "") if has_warning else ("", summary)
+    if type in _LINKED_TYPES and not is_restricted:
+        text = _read_teaser(document, mentions, url, abstract)
     else:
-        text, embeds = _read_text(document, mentions, url, has_poll=bool(poll))
+        text, embeds = _read_text(document, mentions, url, abstract, has_poll=bool(poll))
         files += [embed for embed in embeds if embed.url not in {file.url for file in files}]
-        if not all(file.url for file in files) and url not in text:
-            text = f"{text}\n{url}".strip()  # only its own page can show such an attachment
+        # Only its own page can show a recording, an event, or an attachment without a URL.
+        is_whole = all(file.url for file in files) and type in ("Note", "Question", "Article")
+        if not is_whole and url not in text:
+            text = f"{text}\n{url}".strip()
     files = [*{file.url: file for file in files if file.url}.values()][:MAX_FILES]
     if files and not any(file.is_image for file in files):
         video_url = _find_video(attachments)
@@ -124,11 +131,10 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
         text, has_warning = warning, False
         if not text or is_invisible(text):
             raise Dropped("empty")
+    warning, text = fit_warning(to_line(warning) or GENERAL_WARNING if has_warning else "", text)
 
-    addressing = document if document.get("to") or document.get("cc") else activity or {}
     published_ms, updated_ms = _read_time(document, "published"), _read_time(document, "updated")
-    to, cc = _read_addressees(addressing, "to"), _read_addressees(addressing, "cc")
-    max_length = _MAX_PUBLIC_TEXT_LENGTH if uris.EVERYONE in (*to, *cc) else MAX_TEXT_LENGTH
+    max_length = MAX_TEXT_LENGTH if is_restricted else _MAX_PUBLIC_TEXT_LENGTH
     if len(text) > max_length:
         text = text[: max_length - len(format_cut(url))] + format_cut(url)
     return Post(
@@ -136,7 +142,7 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
         author_uri=author_uri,
         url=url,
         text=text,
-        content_warning=_format_warning(warning) if has_warning else "",
+        content_warning=warning,
         sensitive=bool(files)
         and any(get_flag(part, "sensitive") for part in (document, *attachments)),
         language=_read_language(document),
@@ -213,36 +219,44 @@ def _read_mentions(document: Json) -> Iterator[tuple[str, str]]:
             yield uri, handle or ""
 
 
-def _format_warning(warning: str) -> str:
-    return texts.as_line(warning, MAX_WARNING_LENGTH) or GENERAL_WARNING
+def _read_title(document: Json) -> str:
+    return texts.as_line(get_prose(document, "name"), _MAX_TITLE_LENGTH)
 
 
-def _read_title(document: Json, abstract: str) -> str:
-    title = (
-        get_prose(document, "name")
-        or texts.from_summary(abstract)
-        or texts.from_short_html(get_prose(document, "content"))
-    )
-    return texts.as_line(title, _MAX_TITLE_LENGTH)
+def _read_content(document: Json) -> str:
+    content = get_prose(document, "content")
+    return escape(content) if get_text(document, "mediaType") == "text/plain" else content
+
+
+def _convert(html: str, document: Json, mentions: Mapping[str, str]) -> str:
+    names = {uri: handle and f"@{handle}" for uri, handle in mentions.items()}
+    hashtags = [get_text(tag, key) for tag in _list_hashtags(document) for key in ("name", "href")]
+    return texts.from_html(html, names, hashtags)
+
+
+def _read_teaser(document: Json, mentions: Mapping[str, str], url: str, abstract: str) -> str:
+    """Returns the title, the abstract or else the first words, the link and the hashtags."""
+    excerpt = abstract or _convert(texts.truncate(_read_content(document)), document, mentions)
+    paragraphs = (_read_title(document), cut(excerpt, _MAX_EXCERPT_LENGTH))
+    text = "\n\n".join(dict.fromkeys(filter(to_line, paragraphs)))
+    return f"{text}\n{url}\n{_read_hashtags(document, text)}".strip()
 
 
 def _read_text(
-    document: Json, mentions: Mapping[str, str], url: str, *, has_poll: bool
+    document: Json, mentions: Mapping[str, str], url: str, abstract: str, *, has_poll: bool
 ) -> tuple[str, list[RemoteFile]]:
     """Returns the text with any poll and quote, and the files that stand in the text."""
-    content = get_prose(document, "content")
-    if get_text(document, "mediaType") == "text/plain":
-        content = escape(content)
+    content = _read_content(document)
     html = texts.truncate(content, _MAX_HTML_LENGTH)
-    names = {uri: handle and f"@{handle}" for uri, handle in mentions.items()}
-    hashtags = [get_text(tag, key) for tag in _list_hashtags(document) for key in ("name", "href")]
-    text = texts.from_html(html, names, hashtags)
+    text = _convert(html, document, mentions)
     if len(html) < len(content):
         text += format_cut(url)
+    is_repeated = not abstract or to_line(abstract).rstrip("[….] ") in to_line(text)
     paragraphs = (
-        texts.as_line(get_prose(document, "name"), _MAX_TITLE_LENGTH),
+        _read_title(document),
+        "" if is_repeated else abstract,
         "" if is_invisible(text) else text,
-        "" if "#" in text else _read_hashtags(document),
+        "" if "#" in text else _read_hashtags(document, text),
         "" if has_poll else _read_poll(document, url),
         _read_quote(document, text),
     )
@@ -265,9 +279,11 @@ def _list_hashtags(document: Json) -> list[Json]:
     return [tag for tag in tags if get_type(tag, ["Hashtag", "as:Hashtag"])]
 
 
-def _read_hashtags(document: Json) -> str:
-    """Returns the hashtags as a line, for servers that do not write them into the text."""
+def _read_hashtags(document: Json, text: str) -> str:
+    """Returns the hashtags that the text lacks, as a line."""
+    written = re.findall(r"#(\w+)", text.lower())
     names = (get_text(tag, "name").removeprefix("#") for tag in _list_hashtags(document))
+    names = (name for name in names if name.lower() not in written)
     return " ".join(f"#{name}" for name in islice(filter(_HASHTAG.fullmatch, names), _MAX_HASHTAGS))
 
 

@@ -6,14 +6,13 @@ from typing import Literal, NamedTuple
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import call, call_batches
 from grpc_services.domain.constants import Visibility
+from grpc_services.domain.full_texts import MAX_RESTRICTED_LENGTH
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.mapping import Mapper
 
 # These limits are in characters. `tweets.TWEETS_PER_CALL` depends on them.
-MAX_CONTENT_LENGTH = 2000  # of a stored post
-MAX_REMOTE_MESSAGE_LENGTH = 5000  # GoToSocial's usual limit; the links to attachments come on top
-MAX_TEXT_LENGTH = 2 * MAX_REMOTE_MESSAGE_LENGTH  # before the tweets service cuts it
-MAX_WARNING_LENGTH = 100
+MAX_CONTENT_LENGTH = 2000  # of a stored post that is not restricted
+MAX_TEXT_LENGTH = 2 * MAX_RESTRICTED_LENGTH  # before the tweets service cuts it
 MAX_URL_LENGTH = 500  # of a post
 MAX_FILES = 16
 MAX_PINS = 5

@@ -11,21 +11,16 @@ from django.conf import settings
 
 from common.fediverse.handles import is_handle
 from common.text.cutting import cut
-from grpc_services.clients.remote_tweets import (
-    MAX_CONTENT_LENGTH,
-    MAX_REMOTE_MESSAGE_LENGTH,
-    RemotePost,
-    format_cut,
-)
+from grpc_services.clients.remote_tweets import MAX_CONTENT_LENGTH, RemotePost, format_cut
 from grpc_services.clients.tweets import Mention
-from grpc_services.domain.constants import MENTIONED
+from grpc_services.domain.constants import FOLLOWERS, MENTIONED
+from grpc_services.domain.full_texts import fit_restricted
 from tweets.text.entities import MAX_MENTIONS
 
 _HANDLE = re.compile(
     r"(?<![\w@/=])@([\w.-]{1,64}+@[\w-]++(?:\.[\w-]++)*+(?::[0-9]++)?+)(?!@)", re.ASCII
 )
 _MIN_TEXT_LENGTH = 100  # of a post that is cut, however many names and links follow it
-_CUT_NOTICE = "[This message was too long, and was cut here.]"
 
 
 def build_content(
@@ -40,18 +35,25 @@ def build_content(
         (name if is_handle(name) else f"{name}@{own_host}").lower(): id
         for id, name in usernames.items()
     }
+    is_restricted = post.visibility in (FOLLOWERS, MENTIONED)
+    text = post.text.replace(format_cut(post.url), "…") if is_restricted else post.text
+    was_cut = text != post.text
     if post.visibility == MENTIONED:
-        text = _drop_leading_handles(post.text, ids_by_handle)
-        text = text if text or links else post.text
-        return _join_lines(_shorten_message(text, post.url), links), ()
+        rest = _drop_leading_handles(text, ids_by_handle)
+        text, _ = fit_restricted(rest if rest or links else text, "message", was_cut=was_cut)
+        return _join_lines(text, links), ()
 
-    text, mentions = _link_handles(post.text, ids_by_handle, usernames)
+    text, mentions = _link_handles(text, ids_by_handle, usernames)
     # A mention makes a reader, so it must stay even if the text omits the name, or is cut.
     local_names = {
         id: name for id, name in usernames.items() if not is_handle(name) and id != parent_user_id
     }
-    room = MAX_CONTENT_LENGTH - len(links) - bool(links)
-    text, end = _shorten(text, room - sum(len(name) + 2 for name in local_names.values()), post.url)
+    if is_restricted:
+        text, end = fit_restricted(text, "post", was_cut=was_cut)
+    else:
+        names_length = sum(len(name) + 2 for name in local_names.values())
+        room = MAX_CONTENT_LENGTH - len(links) - bool(links) - names_length
+        text, end = _shorten(text, room, post.url)
     mentions = [mention for mention in mentions if mention.end <= end]
     missing_ids = local_names.keys() - {mention.user_id for mention in mentions}
     for index, id in enumerate(sorted(missing_ids)):
@@ -95,12 +97,6 @@ def _shorten(text: str, room: int, url: str) -> tuple[str, int]:
         return text, len(text)
     beginning = cut(text, max(room - len(url) - 1, _MIN_TEXT_LENGTH))
     return f"{beginning}\n{url}", len(beginning) - 1
-
-
-def _shorten_message(text: str, url: str) -> str:
-    """Says in words that a message was cut, because its reader cannot open its page."""
-    beginning = cut(text.replace(format_cut(url), "…"), MAX_REMOTE_MESSAGE_LENGTH)
-    return text if beginning == text else f"{beginning}\n{_CUT_NOTICE}"
 
 
 def _join_lines(*lines: str) -> str:

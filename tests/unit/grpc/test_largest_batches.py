@@ -16,7 +16,7 @@ from grpc_services.clients import media, notifications, own_data, remote_tweets,
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
-from grpc_services.domain import recipients
+from grpc_services.domain import full_texts, recipients
 from grpc_services.domain.constants import MAX_RECIPIENTS, MAX_REPORTED_TWEETS
 from grpc_services.own_data import MAX_PAGE_BYTES
 from grpc_services.people import acting
@@ -35,7 +35,7 @@ from tweets.services.chats import file_in_chats
 
 SERVICES = ("accounts", "tweets", "media")
 LETTER = "\N{MATHEMATICAL BOLD CAPITAL A}"  # four bytes in UTF-8
-LENGTH = remote_tweets.MAX_REMOTE_MESSAGE_LENGTH
+LENGTH = full_texts.MAX_RESTRICTED_LENGTH
 LINKS = "\n" + f"https://far.example/{'a' * 980}"
 TEXT, HASHTAGS = LETTER * LENGTH + LINKS, (f"#{LETTER} " * LENGTH)[:LENGTH] + LINKS
 ALT = "\x01" * MAX_ALT_LENGTH  # each takes six bytes in JSON, in which attachments travel
