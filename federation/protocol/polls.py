@@ -80,7 +80,7 @@ def is_vote(document: Json) -> bool:
         get_type(document, ["Note"])
         and get_text(document, "name")
         and list_objects(document, "inReplyTo")
-        and not get_prose(document, "content")
+        and texts.is_blank(get_prose(document, "content"))
         and not list_objects(document, "attachment")
     )
 

@@ -26,6 +26,13 @@ def from_short_html(html: str) -> str:
     return from_html(truncate(html), {})
 
 
+def is_blank(html: str) -> bool:
+    """Returns whether the HTML shows nothing, as `<br>` does."""
+    return truncate(html) == html and not (
+        to_line(from_html(html, {})) or html_text.list_tags(html, "img", "audio", "video")
+    )
+
+
 def from_summary(summary: str) -> str:
     """Reads a post's summary, which some servers write as HTML and others as plain text."""
     return from_short_html(html_text.escape_unknown_tags(summary[: _MAX_SHORT_LENGTH + 1]))
