@@ -71,7 +71,11 @@ def read_activity(document: Json) -> Activity:
     actor_uri = get_uri(document, "actor")
     if not uris.is_foreign(uris.host_of(actor_uri)):
         raise Dropped("bad_actor")
-    type, uri = get_type(document, _TYPES), _read_id(document, actor_uri)
+    type = get_type(document, _TYPES)
+    # This is how snac withdraws a request to follow. The activity's id is then on our host.
+    if type == "Undo" and (user_id := uris.find_user_id(get_uri(document, "object"))):
+        return Activity("Follow", actor_uri, target_id=user_id, is_undone=True)
+    uri = _read_id(document, actor_uri)
     match type:
         case "":
             raise Dropped("unsupported")
