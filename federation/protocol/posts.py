@@ -220,7 +220,7 @@ def _read_mentions(document: Json) -> Iterator[tuple[str, str]]:
 
 
 def _read_title(document: Json) -> str:
-    return texts.as_line(get_prose(document, "name"), _MAX_TITLE_LENGTH)
+    return texts.from_name(get_prose(document, "name"), _MAX_TITLE_LENGTH)
 
 
 def _read_content(document: Json) -> str:

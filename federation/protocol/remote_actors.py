@@ -19,7 +19,7 @@ from federation.protocol.properties import (
     get_uri,
     list_objects,
 )
-from federation.protocol.texts import as_line, from_short_html
+from federation.protocol.texts import as_line, from_name, from_short_html
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.remote_people import RemoteProfile
 from grpc_services.domain import constants
@@ -115,12 +115,12 @@ def _read_display_name(document: Json) -> str:
     for tag in list_objects(document, "tag"):
         if get_type(tag, ["Emoji"]) and (code := get_text(tag, "name").strip(":")):
             name = name.replace(f":{code}:", " ")
-    return as_line(name, constants.MAX_DISPLAY_NAME_LENGTH)
+    return from_name(name, constants.MAX_DISPLAY_NAME_LENGTH)
 
 
 def _read_fields(document: Json) -> Iterator[ProfileField]:
     for field in list_objects(document, "attachment"):
-        name = as_line(get_prose(field, "name"), constants.MAX_FIELD_NAME_LENGTH)
+        name = from_name(get_prose(field, "name"), constants.MAX_FIELD_NAME_LENGTH)
         if name and get_type(field, ["PropertyValue"]):
             value = from_short_html(get_text(field, "value"))
             yield ProfileField(name, as_line(value, constants.MAX_FIELD_VALUE_LENGTH))
