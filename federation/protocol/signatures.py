@@ -84,6 +84,10 @@ def find_public_key(pem: str) -> rsa.RSAPublicKey | None:
     return None
 
 
+def format_user_agent() -> str:
+    return f"Microblog (+{settings.SITE_URL}/)"
+
+
 def sign(
     key: rsa.RSAPrivateKey, key_uri: str, url: str, body: bytes | None = None
 ) -> dict[str, str]:
@@ -98,7 +102,7 @@ def sign(
     return headers | {
         "signature": f'keyId="{key_uri}",algorithm="rsa-sha256",headers="{names}",'
         f'signature="{value}"',
-        "user-agent": f"Microblog (+{settings.SITE_URL}/)",
+        "user-agent": format_user_agent(),
     }
 
 

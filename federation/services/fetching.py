@@ -138,7 +138,7 @@ class Fetcher:
     def _get(self, target: str, accept: str, max_bytes: int) -> Task[tuple[str, outgoing.Document]]:
         for _ in range(1 + MAX_REDIRECTS):
             url = self._admit(target, is_image=accept == _ACCEPT_IMAGE)
-            headers = {"accept": accept}
+            headers = {"accept": accept, "user-agent": signatures.format_user_agent()}
             # The site publishes the images, so it must not get one that is meant only for itself.
             if accept != _ACCEPT_IMAGE:
                 headers |= signatures.sign(keys.get_key(SITE_ID), uris.of_key(SITE_ID), url)
