@@ -4,22 +4,20 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import UTC, datetime
 from html import escape
-from itertools import filterfalse, islice
+from itertools import islice
 from typing import NamedTuple
 
 from django.utils import timezone
 
 from common.fediverse.ids import MEDIA_TYPES
-from common.limits.media import MAX_ALT_LENGTH
-from common.text import html_text
 from common.text.cutting import cut
 from common.text.invisible import is_invisible, to_line
 from common.times import to_ms
 from federation.errors import Dropped
 from federation.protocol import polls, quotes, texts, uris
+from federation.protocol.attachments import find_video, read_attachment, read_embeds
 from federation.protocol.properties import (
     get_flag,
-    get_object,
     get_prose,
     get_text,
     get_type,
@@ -31,7 +29,6 @@ from grpc_services.clients.remote_tweets import (
     MAX_FILES,
     MAX_TEXT_LENGTH,
     MAX_URL_LENGTH,
-    RemoteFile,
     format_cut,
 )
 from grpc_services.domain.constants import (
@@ -108,7 +105,7 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
     is_restricted = uris.EVERYONE not in (*to, *cc)
     mentions = dict(islice(_read_mentions(document), MAX_RECIPIENTS))
     attachments = list_objects(document, "attachment")
-    files = [*map(_read_attachment, attachments)]
+    files = [*map(read_attachment, attachments)]
     summary = get_prose(document, "summary")
     # The summary of a linked type is an abstract, unless the post is sensitive.
     has_warning = get_flag(document, "sensitive") if type in _LINKED_TYPES else bool(summary)
@@ -117,15 +114,15 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
     if type in _LINKED_TYPES and not is_restricted:
         text = _read_teaser(document, mentions, url, abstract)
     else:
-        text, embeds = _read_text(document, mentions, url, abstract, has_poll=bool(poll))
-        files += [embed for embed in embeds if embed.url not in {file.url for file in files}]
+        text, html = _read_text(document, mentions, url, abstract, has_poll=bool(poll))
+        files += read_embeds(html, files)
         # Only its own page can show a recording, an event, or an attachment without a URL.
         is_whole = all(file.url for file in files) and type in ("Note", "Question", "Article")
         if not is_whole and url not in text:
             text = f"{text}\n{url}".strip()
     files = [*{file.url: file for file in files if file.url}.values()][:MAX_FILES]
     if files and not any(file.is_image for file in files):
-        video_url = _find_video(attachments)
+        video_url = find_video(attachments)
         files = [file._replace(is_image=file.url == video_url) for file in files]
     if not text and not files and not poll:
         text, has_warning = warning, False
@@ -244,8 +241,8 @@ def _read_teaser(document: Json, mentions: Mapping[str, str], url: str, abstract
 
 def _read_text(
     document: Json, mentions: Mapping[str, str], url: str, abstract: str, *, has_poll: bool
-) -> tuple[str, list[RemoteFile]]:
-    """Returns the text with any poll and quote, and the files that stand in the text."""
+) -> tuple[str, str]:
+    """Returns the text with any poll and quote, and the part of the HTML that was read."""
     content = _read_content(document)
     html = texts.truncate(content, _MAX_HTML_LENGTH)
     text = _convert(html, document, mentions)
@@ -260,18 +257,7 @@ def _read_text(
         "" if has_poll else _read_poll(document, url),
         _read_quote(document, text),
     )
-    images = [
-        _build_file(image.get("src", ""), image.get("alt", ""), is_image=True)
-        for image in islice(
-            filterfalse(html_text.is_emoji, html_text.list_tags(html, "img")), MAX_FILES
-        )
-    ]
-    recordings = [
-        _build_file(tag["src"], "", is_image=False)
-        for tag in html_text.list_tags(html, "audio", "video", "source")[:MAX_FILES]
-        if "src" in tag
-    ]
-    return "\n\n".join(filter(None, paragraphs)), images + recordings
+    return "\n\n".join(filter(None, paragraphs)), html
 
 
 def _list_hashtags(document: Json) -> list[Json]:
@@ -303,35 +289,6 @@ def _read_quote(document: Json, text: str) -> str:
     ]
     url = next(filter(None, map(uris.find_url, links)), "")
     return "" if url in text or "RE: https://" in text else f"RE: {url}"
-
-
-def _find_video(attachments: Sequence[Json]) -> str:
-    """Returns the URL of the first video, or ""."""
-    urls = (
-        _read_attachment(attachment).url
-        for attachment in attachments
-        if _read_media_type(attachment).startswith("video/") or get_type(attachment, ["Video"])
-    )
-    return next(filter(None, urls), "")
-
-
-def _read_media_type(attachment: Json) -> str:
-    return get_text(attachment, "mediaType") or get_text(get_object(attachment, "url"), "mediaType")
-
-
-def _read_attachment(attachment: Json) -> RemoteFile:
-    media_type = _read_media_type(attachment)
-    may_be_image = not media_type and bool(get_type(attachment, ["Image", "Document"]))
-    return _build_file(
-        get_uri(attachment, "url") or get_uri(attachment, "href") or get_uri(attachment, "id"),
-        get_prose(attachment, "summary") or get_prose(attachment, "name"),
-        is_image=may_be_image or media_type.startswith("image/"),
-    )
-
-
-def _build_file(url: str, alt: str, *, is_image: bool) -> RemoteFile:
-    alt = cut(texts.clean(alt[:_MAX_PUBLIC_TEXT_LENGTH]), MAX_ALT_LENGTH)
-    return RemoteFile(uris.find_url(url) or "", alt, is_image)
 
 
 def _read_language(document: Json) -> str:
