@@ -51,8 +51,7 @@ class MediaServicer(Base):
         if not uploads.KEY_PATTERN.fullmatch(request.upload_key):
             raise Invalid("upload_key: must be the key of an upload")
         check_size("alt", request.alt, MAX_ALT_LENGTH)
-        if not (abs(request.focus_x) <= 1 and abs(request.focus_y) <= 1):
-            raise Invalid("focus: must be between -1 and 1")
+        _check_focus(request.focus_x, request.focus_y)
         user_id = require_id(request.owner_id, "user")
         media = importing.import_upload(FILE.from_proto(request), user_id=user_id)
         is_ready = media.state == State.READY
@@ -109,6 +108,7 @@ class MediaServicer(Base):
         self, request: pb.UploadRemoteImageReq, context: grpc.ServicerContext
     ) -> pb.UploadRemoteImageRes:
         check_size("image", request.image, MAX_IMAGE_BYTES)
+        _check_focus(request.focus_x, request.focus_y)
         user_id = require_id(request.owner_id, "user")
         require_remote(user_id)
         result = remote_uploads.upload_image(
@@ -117,6 +117,8 @@ class MediaServicer(Base):
             key=str(request.key),
             may_be_animated=request.may_be_animated,
         )
+        if result.media_id and (request.focus_x or request.focus_y):
+            remote_uploads.set_focus(result.media_id, request.focus_x, request.focus_y)
         return RESULT.to_proto(result)
 
     def EvictRemoteImages(
@@ -129,3 +131,8 @@ class MediaServicer(Base):
         self, request: pb.GetAttachmentsReq, context: grpc.ServicerContext
     ) -> pb.MediaIds:
         return pb.MediaIds(ids=map(str, bans.find_banned(read_ids("ids", request.ids))))
+
+
+def _check_focus(x: float, y: float) -> None:
+    if not (abs(x) <= 1 and abs(y) <= 1):
+        raise Invalid("focus: must be between -1 and 1")

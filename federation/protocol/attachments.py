@@ -9,6 +9,7 @@ from common.text import html_text
 from common.text.cutting import cut
 from federation.protocol import texts, uris
 from federation.protocol.properties import get_object, get_prose, get_text, get_type, get_uri
+from grpc_services.clients.remote_images import with_focus
 from grpc_services.clients.remote_tweets import MAX_FILES, RemoteFile
 from hydration.shapes import Json
 
@@ -54,11 +55,20 @@ def _read_media_type(attachment: Json) -> str:
 def read_attachment(attachment: Json) -> RemoteFile:
     media_type = _read_media_type(attachment)
     may_be_image = not media_type and bool(get_type(attachment, ["Image", "Document"]))
-    return _build_file(
+    file = _build_file(
         get_uri(attachment, "url") or get_uri(attachment, "href") or get_uri(attachment, "id"),
         get_prose(attachment, "summary") or get_prose(attachment, "name"),
         is_image=may_be_image or media_type.startswith("image/"),
     )
+    match attachment.get("focalPoint"):
+        case [x, y] if file.is_image and (x or y) and all(map(_is_coordinate, (x, y))):
+            url = with_focus(file.url, x, y)
+            return file._replace(url=url) if uris.find_url(url) else file
+    return file
+
+
+def _is_coordinate(value: object) -> bool:
+    return isinstance(value, int | float) and not isinstance(value, bool) and abs(value) <= 1
 
 
 def _build_file(url: str, alt: str, *, is_image: bool) -> RemoteFile:

@@ -8,6 +8,7 @@
    returns the upload.
 """
 
+import re
 from collections.abc import Collection
 from typing import Literal, NamedTuple
 
@@ -19,6 +20,7 @@ from grpc_services.mapping import Mapper
 
 # `animated` is an animation beside other images, which no tweet may have.
 Outcome = Literal["stored", "failed", "banned", "animated"]
+_FOCUS = re.compile(r"#focus=(-?[01]\.\d\d),(-?[01]\.\d\d)$")
 
 
 class WantedImage(NamedTuple):
@@ -36,6 +38,14 @@ WANTED = Mapper(WantedImage, tweet_service_pb2.WantedImageStruct)
 RESULT = Mapper(UploadResult, media_service_pb2.UploadRemoteImageRes)
 
 
+def with_focus(url: str, x: float, y: float) -> str:
+    """Writes an image's focal point into its URL's fragment, which no request sends.
+
+    The stored records of a file cannot get another field, because release 0.6.0 fails on it.
+    """
+    return f"{url}#focus={x:.2f},{y:.2f}"
+
+
 def list_wanted(tweet_id: int) -> list[WantedImage]:
     request = tweet_service_pb2.ListWantedImagesReq(tweet_id=str(tweet_id))
     response = call(tweets.stub().ListWantedImages, request, tweets.SERVICE)
@@ -44,11 +54,14 @@ def list_wanted(tweet_id: int) -> list[WantedImage]:
 
 def upload(wanted_image: WantedImage, image: bytes = b"", *, user_id: int) -> UploadResult:
     """Uploads the image. Without one, it returns the result of an earlier call, or `unknown`."""
+    focus = _FOCUS.search(wanted_image.url)
     request = media_service_pb2.UploadRemoteImageReq(
         owner_id=str(user_id),
         key=wanted_image.key,
         image=image,
         may_be_animated=wanted_image.may_be_animated,
+        focus_x=float(focus[1]) if focus else 0,
+        focus_y=float(focus[2]) if focus else 0,
     )
     seconds = 2 * media_limits.DECODER_WAIT_SECONDS + media_limits.DECODER_IMAGE_SECONDS
     return RESULT.from_proto(

@@ -412,11 +412,16 @@ class UploadRemoteImageReq(_message.Message):
     KEY_FIELD_NUMBER: _builtins.int
     IMAGE_FIELD_NUMBER: _builtins.int
     MAY_BE_ANIMATED_FIELD_NUMBER: _builtins.int
+    FOCUS_X_FIELD_NUMBER: _builtins.int
+    FOCUS_Y_FIELD_NUMBER: _builtins.int
     owner_id: _builtins.str
     key: _builtins.int
     image: _builtins.bytes
     """20 MB at most"""
     may_be_animated: _builtins.bool
+    focus_x: _builtins.float
+    """from -1 to 1"""
+    focus_y: _builtins.float
     def __init__(
         self,
         *,
@@ -424,10 +429,12 @@ class UploadRemoteImageReq(_message.Message):
         key: _builtins.int = ...,
         image: _builtins.bytes = ...,
         may_be_animated: _builtins.bool = ...,
+        focus_x: _builtins.float = ...,
+        focus_y: _builtins.float = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["image", b"image", "key", b"key", "may_be_animated", b"may_be_animated", "owner_id", b"owner_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["focus_x", b"focus_x", "focus_y", b"focus_y", "image", b"image", "key", b"key", "may_be_animated", b"may_be_animated", "owner_id", b"owner_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

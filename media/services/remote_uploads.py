@@ -54,6 +54,11 @@ def upload_image(image: bytes, *, user_id: int, key: str, may_be_animated: bool)
     return _result_of(media)
 
 
+def set_focus(media_id: int, x: float, y: float) -> None:
+    """Publishes no event, because the post takes its copy of the upload afterwards."""
+    Media.objects.filter(id=media_id).update(focus_x=x, focus_y=y)
+
+
 def _count_waiting_videos() -> int:
     return Media.objects.filter(state=State.PROCESSING, is_remote=True, kind="video").count()
 
