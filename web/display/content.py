@@ -19,6 +19,7 @@ from web.lookups import get_users_named
 _VISIBLE_URL_LENGTH = 34  # characters
 _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
 _EXTERNAL_ATTRIBUTES = SafeString(' rel="nofollow noopener ugc" target="_blank"')
+_ME_ATTRIBUTES = SafeString(' rel="nofollow noopener ugc me" target="_blank"')
 _EMPTY_LINES = re.compile(r"\n(\s*\n){2,}")  # one empty line is enough to separate paragraphs
 
 
@@ -31,17 +32,19 @@ def render_content(tweet: TweetContent) -> SafeString:
     return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 the text is escaped above
 
 
-def render_text(text: str, usernames: Collection[str]) -> SafeString:
+def render_text(text: str, usernames: Collection[str], *, is_me: bool = False) -> SafeString:
     """Renders a text without stored entities, such as a bio. Links only the given usernames."""
+
+    def url(link: Json, text: str) -> str:
+        return external_link(text, is_me=is_me)
 
     def mention(link: Json, text: str) -> str:
         if link["username"].lower() in usernames:
             return _render_mention(link, text)
         return _render_isolated(link, text)
 
-    html = "".join(
-        _render_pieces(text, _find_entities(text), _LINK_RENDERERS | {"mentions": mention})
-    )
+    renderers = _LINK_RENDERERS | {"mentions": mention, "urls": url}
+    html = "".join(_render_pieces(text, _find_entities(text), renderers))
     return mark_safe(_EMPTY_LINES.sub("\n\n", html))  # noqa: S308 the text is escaped above
 
 
@@ -117,16 +120,17 @@ _ENTITY_KEYS = {"mentions": "username", "hashtags": "tag", "urls": "url"}
 _LINK_RENDERERS = {"mentions": _render_mention, "hashtags": _render_hashtag, "urls": _render_url}
 
 
-def external_link(url: str) -> SafeString:
+def external_link(url: str, *, is_me: bool = False) -> SafeString:
     """Renders a link whose text looks shortened, but gives the full URL when it is copied.
 
     The link has `nofollow` and opens in a new tab, unless it points to a tweet of this site.
+    `is_me` adds `rel="me"`, by which the linked site verifies its own link to a profile.
     """
     if tweet_id := find_own_tweet_id(url):
         target, attributes = f"/t/{tweet_id}", SafeString()
     else:
         target = url if url.lower().startswith(("http://", "https://")) else f"http://{url}"
-        attributes = _EXTERNAL_ATTRIBUTES
+        attributes = _ME_ATTRIBUTES if is_me else _EXTERNAL_ATTRIBUTES
     rest = _URL_START.sub("", url, count=1)
     label = rest.rstrip("/")
     is_long = len(label) > _VISIBLE_URL_LENGTH
