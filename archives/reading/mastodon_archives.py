@@ -40,7 +40,7 @@ from archives.reading.sorting import open_database
 from archives.reading.zips import Zip
 from common.text import html_text
 from common.text.invisible import is_invisible
-from grpc_services.domain.constants import GENERAL_WARNING
+from grpc_services.domain.constants import EVERYONE, GENERAL_WARNING
 from grpc_services.domain.full_texts import fit_warning
 
 OUTBOX_PATTERN = r"outbox\.json"
@@ -169,12 +169,22 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
         parent_name=_find_author(parent, names),
         quote_key=quote_uri and _key_of(quote_uri),
         quote_url=inline[0] if inline else quote_uri,
+        quote_policy=_read_quote_policy(post),
         attachments=tuple(filter(None, attachments)),
         losses=tuple(cause for cause, applies in losses.items() if applies),
         content_warning=warning,
         sensitive=is_warning_lost or (is_true(post.get("sensitive")) and any(attachments)),
         language=next(iter(languages), "").lower().partition("-")[0],
     )
+
+
+def _read_quote_policy(post: Json) -> str:
+    """Returns who may quote without waiting for approval. Without a policy, everybody may."""
+    policy = optional_object(post.get("interactionPolicy")).get("canQuote")
+    quoters = _uris_of(optional_object(policy).get("automaticApproval"))
+    if policy is None or _PUBLIC_AUDIENCES.intersection(quoters):
+        return EVERYONE
+    return "followers" if any(uri.endswith("/followers") for uri in quoters) else "nobody"
 
 
 def _read_mentions(post: Json) -> dict[str, str]:
