@@ -38,7 +38,11 @@ def link_quote(row: Tweet, quoted: Tweet) -> None:
 def content_of(tweet: ImportedTweet, *, is_quote: bool) -> str:
     """Returns the text to store.
 
-    For a quote, the trailing link to the quoted tweet is removed, unless it is the whole text.
+    For a quote, the link to the quoted tweet is removed, unless it is the whole text. It stands at
+    the end, or in a paragraph of its own.
     """
     content = storable(tweet.content)
-    return (is_quote and content.removesuffix(tweet.quote_url).rstrip()) or content
+    if not is_quote:
+        return content
+    paragraphs = (text for text in content.split("\n\n") if not text or text != tweet.quote_url)
+    return "\n\n".join(paragraphs).removesuffix(tweet.quote_url).rstrip() or content
