@@ -10,9 +10,9 @@ from django.db.models import Q
 
 from accounts.models.relations import Directed
 from accounts.models.users import User
+from grpc_services.domain.constants import MAX_LIST_NAME_LENGTH
 
 MAX_PHRASE_LENGTH = 100
-MAX_LIST_NAME_LENGTH = 50
 
 
 class Owned(models.Model):

@@ -4,7 +4,6 @@ from typing import Any
 
 from rest_framework import serializers
 
-from accounts.models.owned import MAX_LIST_NAME_LENGTH
 from accounts.serializers.users import OwnPeopleQuery
 from common.http.pagination import MAX_LIMIT, PageQuery
 from common.http.serializers import (
@@ -12,6 +11,7 @@ from common.http.serializers import (
     StrictSerializer,
 )
 from common.ids import ID_PATTERN
+from grpc_services.domain.constants import MAX_LIST_NAME_LENGTH
 from hydration.fields import COUNT, ID, TEXT, Field, ShapeSerializer
 
 LIST = (

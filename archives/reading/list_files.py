@@ -10,6 +10,7 @@ from archives.reading import csv_files
 from archives.reading.records import ListEntry, Preference, Record, problem
 from common.text.normalizing import to_normal_form
 from common.text.storable import storable
+from grpc_services.domain.constants import MAX_LIST_NAME_LENGTH
 
 # Our export puts an apostrophe before anything that a spreadsheet would evaluate as a formula.
 _FORMULA_ESCAPE_PATTERN = re.compile(r"(^|[;\t])'(?=[\s\"]*[-+=@])")
@@ -27,6 +28,7 @@ def read(file: IO[bytes]) -> Iterator[Record]:
     sample = list(islice(rows, _SAMPLE_ROWS))
     is_swapped = _has_members_first([cells for _, _, cells in sample if len(cells) == 2])
     name = ""
+    short_names: dict[str, str] = {}
     for number, text, cells in chain(sample, rows):
         where = f"line {number}"
         if is_swapped:
@@ -37,7 +39,8 @@ def read(file: IO[bytes]) -> Iterator[Record]:
         if len(cells) != 2 or member is None:
             yield problem(where, text, "write a list's name and one account in each line")
             continue
-        if name != (name := storable(_FORMULA_ESCAPE_PATTERN.sub(r"\1", cells[0]))):
+        full_name = storable(_FORMULA_ESCAPE_PATTERN.sub(r"\1", cells[0]))
+        if name != (name := _shorten(full_name, short_names)):
             yield Preference(where=where, kind="lists", text=name)
         host = (member["host"] or "").rstrip(".")
         yield ListEntry(
@@ -49,6 +52,15 @@ def read(file: IO[bytes]) -> Iterator[Record]:
             port=member["port"] or "",
             list_name=name,
         )
+
+
+def _shorten(name: str, short_names: dict[str, str]) -> str:
+    """Cuts a long name, and records it in `short_names`. A number keeps two lists apart."""
+    if len(name) > MAX_LIST_NAME_LENGTH and name not in short_names:
+        is_taken = f"{name[: MAX_LIST_NAME_LENGTH - 1]}…" in short_names.values()
+        end = f"… {len(short_names) + 1}" if is_taken else "…"
+        short_names[name] = name[: MAX_LIST_NAME_LENGTH - len(end)] + end
+    return short_names.get(name, name)
 
 
 def _has_members_first(rows: list[list[str]]) -> bool:

@@ -18,6 +18,7 @@ MAX_REMOTE_BIO_LENGTH = 500
 MAX_PROFILE_FIELDS = 4
 # The maximum lengths of a custom field's name and value, in characters.
 MAX_FIELD_NAME_LENGTH, MAX_FIELD_VALUE_LENGTH = 50, 200
+MAX_LIST_NAME_LENGTH = 50
 MAX_FEATURED_TAGS = 10
 MIN_POLL_OPTIONS = 2
 MAX_POLL_OPTIONS = 10  # a vote stores each choice as one digit
