@@ -10,7 +10,7 @@ from archives.reading import csv_files
 from archives.reading.records import ListEntry, Preference, Record, problem
 from common.text.normalizing import to_normal_form
 from common.text.storable import storable
-from grpc_services.domain.constants import MAX_LIST_NAME_LENGTH
+from grpc_services.domain.constants import MAX_LIST_NAME_LENGTH, MAX_LISTS
 
 # Our export puts an apostrophe before anything that a spreadsheet would evaluate as a formula.
 _FORMULA_ESCAPE_PATTERN = re.compile(r"(^|[;\t])'(?=[\s\"]*[-+=@])")
@@ -56,7 +56,11 @@ def read(file: IO[bytes]) -> Iterator[Record]:
 
 def _shorten(name: str, short_names: dict[str, str]) -> str:
     """Cuts a long name, and records it in `short_names`. A number keeps two lists apart."""
-    if len(name) > MAX_LIST_NAME_LENGTH and name not in short_names:
+    if (
+        len(name) > MAX_LIST_NAME_LENGTH
+        and name not in short_names
+        and len(short_names) < MAX_LISTS
+    ):
         is_taken = f"{name[: MAX_LIST_NAME_LENGTH - 1]}…" in short_names.values()
         end = f"… {len(short_names) + 1}" if is_taken else "…"
         short_names[name] = name[: MAX_LIST_NAME_LENGTH - len(end)] + end

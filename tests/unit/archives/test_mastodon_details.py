@@ -36,7 +36,7 @@ def test_a_quote_of_an_own_post_loses_its_leading_link(alice, warning, text):
 
 def test_long_names_of_lists_are_shortened_and_stay_apart(alice, bob, carol, sign_in):
     start = "a" * 50
-    lines = f"{start} one,bob\n{start} two,bob\n{start} one,carol\n{start},bob\n"
+    lines = f"{start} one,@bob\n{start} two,@bob\n{start} one,@carol\n{start},@bob\n"
 
     jobs.start_import(sign_in(alice), lines.encode(), name="lists.csv")
     jobs.run_jobs()

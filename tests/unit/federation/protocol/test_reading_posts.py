@@ -25,7 +25,7 @@ FILE = "https://files.example/a.png"
         ({"content": None, "contentMap": {"de": "Hallo"}}, "Hallo"),
         ({"content": "a <b> c", "mediaType": "text/plain"}, "a <b> c"),
         ({"content": "a" + "<i>" * 2001 + "b"}, f"a…\n{URL}"),
-        ({"type": "Article", "name": "A title"}, f"A title\n{URL}"),
+        ({"type": "Article", "name": "A title", "to": EVERYONE}, f"A title\n\nhi\n{URL}"),
         ({"type": "Video", "url": "https://elsewhere.example/"}, f"hi\n{URL}"),
         (
             {"type": "Question", "oneOf": [{"name": "yes"}, {"name": "no"}]},

@@ -6,7 +6,7 @@ from federation.errors import Dropped
 from federation.protocol.posts import read_post
 from tests.support.features.federating import tweet_of
 from tests.support.samples.archives import outbox, records_of, toot
-from tests.support.servers.peers import edit_of
+from tests.support.servers.peers import EVERYONE, edit_of
 
 URL = "https://far.example/1"
 NOTE = {"id": URL, "type": "Note", "attributedTo": "https://far.example/dora", "content": "hi"}
@@ -21,14 +21,14 @@ def read(**properties):
 
 @pytest.mark.parametrize("type", ["Article", "Video"])
 def test_the_summary_of_a_sensitive_linked_post_is_its_warning(type):
-    properties = {"type": type, "summary": "<p>war</p>", "sensitive": True}
+    properties = {"type": type, "to": EVERYONE, "summary": "<p>war</p>", "sensitive": True}
 
-    assert read(**properties, name="A title") == ("war", f"A title\n{URL}")
+    assert read(**properties, name="A title") == ("war", f"A title\n\nhi\n{URL}")
     assert read(**properties) == ("war", f"hi\n{URL}")
 
 
 def test_the_summary_of_another_linked_post_is_an_abstract():
-    assert read(type="Article", summary="in short") == ("", f"in short\n{URL}")
+    assert read(type="Article", to=EVERYONE, summary="in short") == ("", f"in short\n{URL}")
 
 
 @pytest.mark.parametrize("attachment", [None, {"type": "Link", "href": "https://b.example/"}])
