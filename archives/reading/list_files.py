@@ -56,11 +56,8 @@ def read(file: IO[bytes]) -> Iterator[Record]:
 
 def _shorten(name: str, short_names: dict[str, str]) -> str:
     """Cuts a long name, and records it in `short_names`. A number keeps two lists apart."""
-    if (
-        len(name) > MAX_LIST_NAME_LENGTH
-        and name not in short_names
-        and len(short_names) < MAX_LISTS
-    ):
+    is_new = name not in short_names and len(short_names) < MAX_LISTS
+    if is_new and len(name) > MAX_LIST_NAME_LENGTH:
         is_taken = f"{name[: MAX_LIST_NAME_LENGTH - 1]}…" in short_names.values()
         end = f"… {len(short_names) + 1}" if is_taken else "…"
         short_names[name] = name[: MAX_LIST_NAME_LENGTH - len(end)] + end
