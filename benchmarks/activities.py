@@ -13,8 +13,9 @@ from django.utils import timezone
 
 from common.limits.media import MAX_ALT_LENGTH
 from federation.protocol import signatures, uris
-from grpc_services.clients.remote_tweets import MAX_FILES, MAX_URL_LENGTH, MAX_WARNING_LENGTH
+from grpc_services.clients.remote_tweets import MAX_FILES, MAX_URL_LENGTH
 from grpc_services.domain.constants import MAX_RECIPIENTS
+from grpc_services.domain.full_texts import MAX_WARNING_LENGTH
 from hydration.shapes import Json
 
 EVERYONE = "https://www.w3.org/ns/activitystreams#Public"
