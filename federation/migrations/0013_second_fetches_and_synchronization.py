@@ -2,28 +2,37 @@ from django.db import migrations, models
 
 
 class Migration(migrations.Migration):
-
     dependencies = [
-        ('federation', '0011_moves_polls_and_quotes'),
+        ("federation", "0012_spacing"),
     ]
 
     operations = [
         migrations.AddField(
-            model_name='incoming',
-            name='synchronization',
-            field=models.TextField(db_default='', default=''),
+            model_name="incoming",
+            name="synchronization",
+            field=models.TextField(db_default="", default=""),
         ),
         migrations.AddField(
-            model_name='refresh',
-            name='post_uri',
-            field=models.TextField(db_default='', default=''),
+            model_name="refresh",
+            name="post_uri",
+            field=models.TextField(db_default="", default=""),
         ),
         # Only the choices change.
-        migrations.SeparateDatabaseAndState(state_operations=[
-            migrations.AlterField(
-                model_name='refresh',
-                name='subject',
-                field=models.CharField(choices=[('profile', 'Profile'), ('avatar', 'Avatar'), ('deletion', 'Deletion'), ('again', 'Again')], max_length=8),
-            ),
-        ]),
+        migrations.SeparateDatabaseAndState(
+            state_operations=[
+                migrations.AlterField(
+                    model_name="refresh",
+                    name="subject",
+                    field=models.CharField(
+                        choices=[
+                            ("profile", "Profile"),
+                            ("avatar", "Avatar"),
+                            ("deletion", "Deletion"),
+                            ("again", "Again"),
+                        ],
+                        max_length=8,
+                    ),
+                ),
+            ]
+        ),
     ]

@@ -16,9 +16,11 @@ _MAX_NEIGHBOURS = 3
 
 def list_author_uris(uri: str) -> list[str]:
     """Returns the author of the stored post or stamp with this id, or nobody."""
-    known_post = remote_tweets.find_post(uri)
-    ids = [known_post.user_id] if known_post else Stamp.objects.filter(uri=uri).values("actor_id")
-    return list(Actor.objects.filter(id__in=ids).values_list("uri", flat=True)[:1])
+    if known_post := remote_tweets.find_post(uri):
+        authors = Actor.objects.filter(id=known_post.user_id)
+    else:
+        authors = Actor.objects.filter(id__in=Stamp.objects.filter(uri=uri).values("actor_id"))
+    return list(authors.values_list("uri", flat=True)[:1])
 
 
 def list_neighbour_uris(actor: Actor) -> list[str]:

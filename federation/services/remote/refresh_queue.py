@@ -22,7 +22,8 @@ def follow_hint(activity: Activity) -> None:
     """Asks the actor's own server about a change that the actor has not signed."""
     subject = _SUBJECTS.get(activity.type)
     if subject and (actor := Actor.objects.filter(uri=activity.actor_uri).first()):
-        if queue_check(actor, subject) and subject == Refresh.Subject.PROFILE:
+        is_new = queue_check(actor, subject)
+        if is_new and subject == Refresh.Subject.PROFILE:
             queue_second_fetch(actor)
 
 

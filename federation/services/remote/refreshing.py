@@ -1,4 +1,4 @@
-"""Reads profiles, avatars and edited posts in the background, so that no activity waits for them."""
+"""Reads profiles, avatars and edited posts in the background, so that no activity has to wait."""
 
 from common.errors import Invalid, TooMany
 from federation.errors import Dropped, Missing
