@@ -97,8 +97,13 @@ def _move(users: Mapping[int, User], old_id: int, target: User) -> None:
 
 
 def _copy_protections(user_ids: Collection[int], old_id: int, target_id: int) -> None:
-    """Copies blocks, mutes and notes. Those that a user has for the target already are kept."""
+    """Copies blocks, mutes and notes. Those that a user has for the target already are kept.
+
+    A user who already follows the target gets only the note.
+    """
     now = timezone.now()
+    follows = Follow.objects.filter(follower_id__in=user_ids, following_id=target_id)
+    by_others = ~Q(user_id__in=list(follows.values_list("follower_id", flat=True)))
 
     def select(model: Any, condition: Q) -> list[Any]:
         rows = model.objects.filter(condition, user_id__in=user_ids)
@@ -108,10 +113,10 @@ def _copy_protections(user_ids: Collection[int], old_id: int, target_id: int) ->
             row.id, row.target_id = new_id(), target_id
         return copies
 
-    for block in select(Block, Q()):
+    for block in select(Block, by_others):
         begin_block(block.id, block.user_id, target_id)
     Note.objects.bulk_create(select(Note, Q()))
-    mutes = select(Mute, Q(until=None) | Q(until__gt=now))
+    mutes = select(Mute, by_others & (Q(until=None) | Q(until__gt=now)))
     muter_ids = [mute.user_id for mute in mutes]
     Mute.objects.filter(user_id__in=muter_ids, target_id=target_id).delete()  # these have expired
     Mute.objects.bulk_create(mutes)

@@ -99,6 +99,38 @@ def test_blocks_mutes_notes_and_lists_go_along(alice, bob, dora, emil, move):
     assert ListMember.objects.get().target == new
 
 
+@pytest.mark.parametrize("protect", [accounts.block, accounts.mute], ids=["block", "mute"])
+@pytest.mark.parametrize("is_member", [False, True], ids=["remote", "member"])
+def test_a_follower_of_the_new_account_gets_only_the_note(
+    fediverse, alice, dora, emil, home, move, protect, is_member
+):
+    if is_member:
+        accounts.follow(follower_id=alice.id, following_id=home.id)
+    else:
+        fediverse.follow_remote(alice, emil)
+    new = home if is_member else account_of(emil)
+    accounts.write_note(user_id=alice.id, target_id=account_of(dora).id, note="Met in Oslo")
+    protect(user_id=alice.id, target_id=account_of(dora).id)
+
+    move(user_uri(home.id) if is_member else emil.uri)
+
+    kept = relation(alice, new)
+    assert (kept.following, kept.blocking, kept.muting) == (True, False, False)
+    assert (Note.objects.get(target=new).text, emil.peer.take()) == ("Met in Oslo", [])
+
+
+def test_a_member_who_moves_away_stays_followed_by_a_muter(fediverse, alice, bob, emil):
+    fediverse.follow_remote(alice, emil)
+    accounts.mute(user_id=alice.id, target_id=share(bob).id)
+    Move.objects.create(
+        user_id=bob.id, target_id=account_of(emil).id, moved_at=timezone.now(), is_pending=True
+    )
+
+    assert moves.apply_slice(bob.id)
+
+    assert not relation(alice, account_of(emil)).muting
+
+
 def test_choices_about_the_new_account_are_kept(alice, dora, home, move):
     list_id = accounts.create_list(user_id=alice.id, name="Snow").id
     accounts.follow(follower_id=alice.id, following_id=home.id)
