@@ -34,6 +34,9 @@ def list_jobs() -> Jobs:
     if settings.FEDERATION != "off":
         jobs.relay.append("accounts.services.relations.domain_blocks.apply_domain_changes")
         jobs.relay.append("accounts.services.relations.moves.apply_moves")
+        jobs.relay.append(
+            "accounts.services.relations.suspended_followers.remove_suspended_followers"
+        )
     if settings.MEMBERS_ONLY:
         jobs.relay.append("accounts.services.broadcasts.send_broadcasts")
     if settings.OIDC_ISSUER:

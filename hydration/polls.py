@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any, NamedTuple
 
 from common.times import format_time
-from grpc_services.clients.polls import Poll
+from grpc_services.clients.polls import NO_END, Poll
 from grpc_services.clients.tweets import Tweet
 
 
@@ -48,4 +48,5 @@ def serialize_poll(poll: Poll, ballot: Ballot = NO_BALLOT) -> dict[str, Any]:
         "shows_voters": poll.shows_voters,
         "round": poll.round,
         "choices": list(ballot.choices),
+        **({"endless": True} if poll.expires_at == NO_END else {}),
     }

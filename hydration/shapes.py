@@ -268,6 +268,7 @@ class PollSerializer(ShapeSerializer):  # describes `hydration.polls.serialize_p
         Field("options", Kind(None, partial(PollOptionSerializer, many=True))),
         Field("num_voters", COUNT),
         Field("expires_at", TIME),
+        Field("endless", FLAG, help_text="only in a remote poll without an end", is_optional=True),
         Field("ended", FLAG),
         Field("multiple", FLAG, help_text="a voter may choose several options"),
         Field("hide_totals", FLAG, help_text="nobody sees results before the end"),

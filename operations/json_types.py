@@ -164,6 +164,7 @@ class Poll(TypedDict):
     options: list[PollOption]
     num_voters: int
     expires_at: str
+    endless: NotRequired[bool]
     ended: bool
     multiple: bool
     hide_totals: bool

@@ -157,6 +157,12 @@ def store_remote_post(*, is_wanted: bool, reaches_member: bool, visibility: Visi
 
 
 @Rule
+def store_requested_quote(*, is_requested: bool, is_accepted: bool) -> Decision:
+    """Keeps out the post of a refused request to quote, because its server may never publish it."""
+    return is_accepted or not is_requested
+
+
+@Rule
 def join_remote_reply(*, visibility: Visibility, mentions_parent_author: bool) -> Decision:
     """Decides whether a reply from another server joins its parent.
 

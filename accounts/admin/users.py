@@ -156,6 +156,12 @@ class UserAdmin(LargeTableAdmin):
     def get_queryset(self, request: HttpRequest) -> QuerySet[User]:
         return with_roles(super().get_queryset(request))
 
+    def get_action_choices(self, request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
+        """Warns in the name of the action, because it has no form."""
+        warning = " (remote people lose their follows)" if settings.FEDERATION != "off" else ""
+        choices = super().get_action_choices(request, *args, **kwargs)
+        return [(name, label + warning if name == "suspend" else label) for name, label in choices]
+
     def get_urls(self) -> list[URLPattern]:
         routes = [
             path(

@@ -14,7 +14,7 @@ from accounts.models.moves import Move
 from accounts.models.owned import FeaturedTag, Filter, FilterGroup, ListMember, PeopleList
 from accounts.models.preferences import Preferences
 from accounts.models.relations import Block, Follow, FollowRequest, Mute, Note, TagFollow
-from accounts.models.restrictions import LIMIT, SUSPEND, Restriction
+from accounts.models.restrictions import LIMIT, SUSPEND, Restriction, SuspendedFollower
 from accounts.models.sessions import ResetRequest, Revocation, SpentRefresh
 from accounts.models.site_pages import SitePage
 from accounts.models.site_profile import SiteImage, SiteProfile

@@ -18,3 +18,12 @@ class Restriction(models.Model):
 
     def __str__(self) -> str:
         return f"{self.kind} {self.user_id}"
+
+
+class SuspendedFollower(models.Model):
+    """A remote person whom moderators have suspended, while their follows are being removed."""
+
+    user_id = models.BigIntegerField(primary_key=True)
+
+    def __str__(self) -> str:
+        return f"follows of {self.user_id}"

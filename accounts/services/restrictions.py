@@ -7,7 +7,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from accounts import permissions
-from accounts.models import LIMIT, SUSPEND, Restriction, User
+from accounts.models import LIMIT, SUSPEND, Restriction, SuspendedFollower, User
 from accounts.services.admission import withdraw_invitations
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.roles import require_other_administrator
@@ -31,6 +31,7 @@ def suspend(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> 
             restriction = Restriction.objects.create(id=new_id(), user_id=user_id, kind=SUSPEND)
             _publish_action(restriction.id, SUSPEND, user_id, moderator)
         _set_suspended(user, True)
+        _remove_as_follower(user)
 
 
 def restore(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> None:
@@ -49,8 +50,10 @@ def restore(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> 
         _set_suspended(user, False)
 
 
-def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> None:
-    """Imposes or lifts a moderator's restriction: see `grpc_services.clients.enforcement`."""
+def restrict(
+    *, action_id: int, user_id: int, kind: str, is_lifted: bool, by_moderator: bool = False
+) -> None:
+    """Imposes or lifts a restriction: see `grpc_services.clients.enforcement`."""
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
         if user is None:
@@ -59,11 +62,19 @@ def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> Non
             # Earlier versions suspended accounts without a `Restriction` row. Create the row, so
             # that undoing a different action does not lift that suspension.
             Restriction.objects.create(id=new_id(), user_id=user_id, kind=SUSPEND)
-        Restriction.objects.get_or_create(id=action_id, defaults={"user_id": user_id, "kind": kind})
+        columns = {"user_id": user_id, "kind": kind}
+        _, is_new = Restriction.objects.get_or_create(id=action_id, defaults=columns)
+        if is_new and by_moderator and kind == SUSPEND and not is_lifted:
+            _remove_as_follower(user)
         if is_lifted:
             _active_restrictions(user_id, kind).filter(id=action_id).update(is_lifted=True)
         set_state = _set_limited if kind == LIMIT else _set_suspended
         set_state(user, _active_restrictions(user_id, kind).exists())
+
+
+def _remove_as_follower(user: User) -> None:
+    if user.is_remote:
+        SuspendedFollower.objects.get_or_create(user_id=user.id)
 
 
 def _active_restrictions(user_id: int, kind: str) -> QuerySet[Restriction]:

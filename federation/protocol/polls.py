@@ -39,6 +39,8 @@ def read_poll(document: Json) -> str:
     expires_at = closed_at or _read_time(document, "endTime")
     if get_flag(document, "closed"):
         closed_at = expires_at = min(expires_at or now, now)
+    elif not (document.get("closed") or document.get("endTime")):
+        expires_at = polls.NO_END
     if (
         expires_at is None
         or not MIN_POLL_OPTIONS <= len(set(labels)) == len(labels) <= MAX_POLL_OPTIONS

@@ -79,6 +79,7 @@ class Post(NamedTuple):
     quoters: Sequence[str] = ()  # the actors and collections that may quote it; empty for everybody
     # It has a policy and is an `Update` or a fetched copy, so it may be newer than its version.
     restates_policy: bool = False
+    requested_id: int = 0  # the tweet of the `QuoteRequest` that brings it; never stored
 
     @property
     def is_restricted(self) -> bool:

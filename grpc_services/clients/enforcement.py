@@ -75,10 +75,19 @@ def find_user_ids(usernames: Collection[str]) -> dict[str, int]:
     }
 
 
-def restrict(*, action_id: int, user_id: int, kind: str, is_lifted: bool) -> None:
-    """Applies or lifts a restriction, whose `kind` is limit or suspend. Ignores a deleted user."""
+def restrict(
+    *, action_id: int, user_id: int, kind: str, is_lifted: bool, by_moderator: bool = False
+) -> None:
+    """Applies or lifts a restriction, whose `kind` is limit or suspend. Ignores a deleted user.
+
+    A suspension `by_moderator` also ends a remote person's follows for good.
+    """
     request = user_service_pb2.RestrictReq(
-        action_id=str(action_id), user_id=str(user_id), kind=kind, is_lifted=is_lifted
+        action_id=str(action_id),
+        user_id=str(user_id),
+        kind=kind,
+        is_lifted=is_lifted,
+        by_moderator=by_moderator,
     )
     call(accounts.stub().Restrict, request, accounts.SERVICE)
 

@@ -1,7 +1,7 @@
 """A tweet's poll, as the tweets service stores and sends it."""
 
 from dataclasses import dataclass, fields
-from datetime import datetime
+from datetime import UTC, datetime
 
 import orjson
 
@@ -11,6 +11,8 @@ MAX_OPTION_LENGTH = constants.MAX_POLL_OPTION_LENGTH
 MAX_REMOTE_OPTION_LENGTH = 200
 DEFAULT_SECONDS = 24 * 3600
 MAX_SECONDS = constants.MAX_POLL_SECONDS
+# The `expires_at` of a remote poll without an end. Release 0.6.0 keeps it, but would drop a flag.
+NO_END = datetime(3000, 1, 1, tzinfo=UTC)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -28,6 +30,7 @@ class Poll:
     # rollback, 0.5.0 drops it whenever it writes the poll, which then is secret for good.
     shows_voters: bool = False
     ended: bool = False
+    is_final: bool = False  # its own server has closed this remote poll
     round: int = 0  # grows with each reset; votes of earlier rounds do not count
     # The options of a remote poll as its server spells them, which a vote must repeat. It is empty
     # if they equal `options`, which are cleaned for display.

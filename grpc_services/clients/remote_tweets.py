@@ -57,6 +57,7 @@ class RemotePost(NamedTuple):
     consent: Consent = ""
     quote_policy: str = ""  # empty stands for `everyone`
     restates_policy: bool = False  # `quote_policy` counts even if the version is the stored one
+    requested_id: int = 0  # set if the post comes in a request to quote this tweet
 
 
 class KnownPost(NamedTuple):

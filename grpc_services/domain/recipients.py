@@ -18,12 +18,15 @@ def find_recipients(
     addressed_ids: Iterable[int] | None,
     mentioned_ids: Iterable[int],
     parent_user_id: int | None,
+    asked_user_id: int | None = None,
 ) -> tuple[int, ...]:
     """Returns the recipients in ascending order, without the author.
 
-    `addressed_ids` are the stored recipients, if any.
+    `addressed_ids` are the stored recipients, if any. `asked_user_id` is a member whom a remote
+    post for followers has asked for their consent to its quote.
     """
-    ids = {*mentioned_ids, parent_user_id or author_id} if addressed_ids is None else addressed_ids
+    derived_ids = {*mentioned_ids, parent_user_id or author_id, asked_user_id or author_id}
+    ids = derived_ids if addressed_ids is None else addressed_ids
     return tuple(sorted(id for id in ids if id != author_id))
 
 

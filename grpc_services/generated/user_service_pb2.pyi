@@ -1205,11 +1205,14 @@ class RestrictReq(_message.Message):
     USER_ID_FIELD_NUMBER: _builtins.int
     KIND_FIELD_NUMBER: _builtins.int
     IS_LIFTED_FIELD_NUMBER: _builtins.int
+    BY_MODERATOR_FIELD_NUMBER: _builtins.int
     action_id: _builtins.str
     user_id: _builtins.str
     kind: _builtins.str
     """limit or suspend"""
     is_lifted: _builtins.bool
+    by_moderator: _builtins.bool
+    """false for a rule about a domain, and for a person's own server"""
     def __init__(
         self,
         *,
@@ -1217,10 +1220,11 @@ class RestrictReq(_message.Message):
         user_id: _builtins.str = ...,
         kind: _builtins.str = ...,
         is_lifted: _builtins.bool = ...,
+        by_moderator: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["action_id", b"action_id", "is_lifted", b"is_lifted", "kind", b"kind", "user_id", b"user_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["action_id", b"action_id", "by_moderator", b"by_moderator", "is_lifted", b"is_lifted", "kind", b"kind", "user_id", b"user_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

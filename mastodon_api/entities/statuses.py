@@ -39,7 +39,7 @@ class PollOption(TypedDict):
 
 class Poll(TypedDict):
     id: str
-    expires_at: str
+    expires_at: str | None
     expired: bool
     multiple: bool
     votes_count: int
@@ -190,7 +190,7 @@ def serialize_poll(tweet: Tweet, viewer_id: str | None) -> Poll:
     hidden_count = None if poll["hide_totals"] else 0
     entity: Poll = {
         "id": status_id(tweet["id"]),
-        "expires_at": poll["expires_at"],
+        "expires_at": None if poll.get("endless") else poll["expires_at"],
         "expired": poll["ended"],
         "multiple": poll["multiple"],
         "votes_count": poll["num_voters"] if None in votes else sum(filter(None, votes)),

@@ -154,7 +154,7 @@ def change_policy(call: Call, id: str) -> Status:
     "POST /api/v1/statuses/<status:id>/quotes/<status:quote_id>/revoke", scope="write:statuses"
 )
 def revoke_quote(call: Call, id: str, quote_id: str) -> Status:
-    """Returns the quote, or the user's own status if a block hides the quote."""
+    """Returns the quote, or the user's own status if they cannot see the quote."""
     tweets.detach_quote(id, quote_id)
     quotes = tweets.look_up_tweets(quote_id)["tweets"]
     return serialize_tweet(call, quotes[0] if quotes else get_tweet(id))

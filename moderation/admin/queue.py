@@ -16,6 +16,7 @@ from django.utils.timesince import timesince
 
 from common.admin import LargeTableAdmin
 from common.errors import ServiceError, Unavailable
+from common.fediverse.handles import is_handle
 from common.ids import new_id, parse_id_unless_username
 from grpc_services.clients import enforcement
 from moderation import permissions
@@ -194,6 +195,7 @@ class QueueAdmin(LargeTableAdmin):
         form = DecisionForm(data, initial={"seen": new_id(), "reason": _common_reason(cases)})
         if not form.is_valid():
             context = {"title": "Decide on several accounts", "cases": cases, "form": form}
+            context["has_remote_person"] = any(is_handle(case.username) for case in cases)
             return render(
                 request, "moderation/bulk.html", self.admin_site.each_context(request) | context
             )

@@ -61,7 +61,11 @@ def _undo_refused(action: Action, *, reason: str) -> None:
 def _apply(action: Action, *, is_lifted: bool) -> None:
     if action.kind in ACCOUNT_KINDS:
         enforcement.restrict(
-            action_id=action.id, user_id=action.case_id, kind=action.kind, is_lifted=is_lifted
+            action_id=action.id,
+            user_id=action.case_id,
+            kind=action.kind,
+            is_lifted=is_lifted,
+            by_moderator=True,
         )
     elif action.kind == Kind.SENSITIVE:
         enforcement.mark_sensitive(action.tweet_ids, action_id=action.id, is_lifted=is_lifted)

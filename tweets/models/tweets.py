@@ -93,6 +93,8 @@ class Tweet(models.Model):
     quote_user_id = models.BigIntegerField(null=True, blank=True)
     # true if the quoted author has taken their tweet out, which clears the two columns above
     quote_detached = models.BooleanField(default=False, db_default=False)
+    # true if this remote post for followers came in a request to the quoted author, who may read it
+    is_quote_requested = models.BooleanField(default=False, db_default=False)
     # see `tweets.rules.policies`; the reply policy counts only in a thread's first tweet
     reply_policy = models.CharField(max_length=9, default=EVERYONE, db_default=EVERYONE)
     quote_policy = models.CharField(max_length=9, default=EVERYONE, db_default=EVERYONE)

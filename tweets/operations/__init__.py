@@ -63,7 +63,7 @@ from tweets.operations.marks import (
     unmute_thread,
     unpin,
 )
-from tweets.operations.polls import list_voters, vote, withdraw_vote
+from tweets.operations.polls import find_remote_votes, list_voters, vote, withdraw_vote
 from tweets.operations.tweets import (
     delete,
     edit,

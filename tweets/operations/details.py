@@ -139,13 +139,14 @@ def list_quotes(
     )
     if viewer_id != tweet.user_id:
         return serialize_page(page)
-    # A block must not keep the author from detaching a quote that everybody else can read.
+    # A block must not keep the author from detaching a quote that they could otherwise read.
     hidden_quotes = selectors.get_tweets(page.hidden_ids)
     gone_ids = accounts.find_hidden({quote.user_id for quote in hidden_quotes}).user_ids
     ids = [
         str(quote.id)
         for quote in hidden_quotes
-        if audience_of(quote) is None and quote.user_id not in gone_ids
+        if (audience_of(quote) is None or viewer_id in quote.recipient_ids)
+        and quote.user_id not in gone_ids
     ]
     return serialize_page(page, unavailable=orjson.dumps(ids))
 

@@ -11,7 +11,7 @@ from hydration.people import serialize_people
 from hydration.shapes import USER_EXAMPLE, Json
 from operations import responses
 from operations.declaring import SignedIn, operation
-from tweets import examples, selectors, serializers, services
+from tweets import examples, permissions, selectors, serializers, services
 from tweets.operations.shared import Cursor
 from tweets.presentation import serialize_tweet_response
 from tweets.selectors import polls
@@ -118,3 +118,11 @@ def list_voters(
         find, serialize, bounds=Bounds.read(cursor=cursor), limit=limit, max_rows=_MAX_BATCH_SIZE
     )
     return {"users": page.items, **serialize_cursors(page)}
+
+
+@operation("GET", internal=True, scope="read", query=serializers.TweetIdQuery, is_counted=False)
+def find_remote_votes(caller: SignedIn, tweet_id: str) -> Json:
+    """Returns whether somebody on another server has voted. Only the poll's author may ask."""
+    tweet = selectors.get_visible_tweet(require_id(tweet_id, "tweet"), viewer_id=caller.viewer_id)
+    permissions.edit_tweet.check(user_id=caller.viewer_id, author_id=tweet.user_id)
+    return {"has_remote_votes": bool(tweet.poll and polls.has_remote_voter(tweet.id, tweet.poll))}

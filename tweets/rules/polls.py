@@ -69,6 +69,15 @@ def reset_poll(poll: Poll) -> Poll:
     return replace(poll, votes=(0,) * len(poll.options), num_voters=0, round=poll.round + 1)
 
 
+def is_unseen_reset(before: Poll, after: Poll) -> bool:
+    """Returns whether other servers would miss this reset, and so refuse a second vote."""
+    return after.round != before.round and asks_the_same(before, after)
+
+
+def asks_the_same(poll: Poll, other: Poll) -> bool:
+    return (poll.options, poll.multiple) == (other.options, other.multiple)
+
+
 def is_over(poll: Poll) -> bool:
     """Returns whether the poll has expired, even if the relay has not ended it yet."""
     return poll.ended or poll.expires_at <= timezone.now()

@@ -15,6 +15,7 @@ def recipients_of(tweet: Tweet) -> tuple[int, ...]:
         addressed_ids=tweet.addressed_ids,
         mentioned_ids=(mention.user_id for mention in load_mentions(tweet.mentions)),
         parent_user_id=tweet.parent_user_id,
+        asked_user_id=tweet.quote_user_id if tweet.is_quote_requested else None,
     )
 
 

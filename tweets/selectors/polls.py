@@ -5,10 +5,12 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
+from django.conf import settings
 from django.db.models import Count, Q
 
 from common.http.pagination import Page, cut_page
-from grpc_services.clients import polls
+from grpc_services.clients import enforcement, polls
+from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import MarkKey
 from tweets.models import Tweet, Vote
@@ -30,6 +32,18 @@ def list_voters(tweet_id: int, after_id: int | None, limit: int, *, round: int) 
     votes = Vote.objects.filter(tweet_id=tweet_id, round=round, user_id__gt=after_id or 0)
     rows = votes.order_by("user_id").values_list("user_id", "choices")[:limit]
     return [Voter(user_id, tuple(map(int, choices))) for user_id, choices in rows]
+
+
+def has_remote_voter(tweet_id: int, poll: Poll) -> bool:
+    """Asks the accounts service about the round's voters, until it finds a remote person."""
+    if settings.FEDERATION == "off" or poll.shows_voters:
+        return False
+    after_id = 0
+    while voters := list_voters(tweet_id, after_id, MAX_IDS, round=poll.round):
+        if enforcement.find_remote_ids([voter.user_id for voter in voters]):
+            return True
+        after_id = voters[-1].user_id
+    return False
 
 
 def find_choices(

@@ -21,9 +21,9 @@ from common.database.transactions import atomic
 from common.errors import no_such
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED
-from grpc_services.domain.constants import EVERYONE
+from grpc_services.domain.constants import EVERYONE, PUBLIC, UNLISTED
 from hydration.invalidate import Change, drop, drop_after_commit
-from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted
+from messaging.events import RemainsSliced, RemovalSliced, TweetDeleted, TweetsAmended
 from messaging.outbox import publish, publish_alone
 from tweets import permissions, selectors
 from tweets.models import (
@@ -231,6 +231,7 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool, deletes_media: bool 
         if remote_ids := [tweet.id for tweet in tweets if tweet.url]:
             sources = RemoteTweet.objects.filter(id__in=remote_ids)
             sources.update(files="", check_at=timezone.now() + DELETION_MEMORY)
+            _amend_quotes([tweet.id for tweet in tweets if tweet.url and tweet.num_quotes])
         _decrement_counters([tweet.parent_id for tweet in tweets], "num_replies")
         _decrement_counters([tweet.quote_of for tweet in tweets], "num_quotes")
         _delete_reaction_batch({tweet.id: tweet.user_id for tweet in tweets})
@@ -240,6 +241,14 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool, deletes_media: bool 
             events = (replace(event, discarded_media_ids=event.media_ids or ()) for event in events)
         publish(*events, service="tweets")
     return len(tweets)
+
+
+def _amend_quotes(remote_ids: Collection[int]) -> None:
+    """Has members' quotes of deleted remote posts sent again, because other servers embed them."""
+    quotes = Tweet.objects.filter(quote_of__in=remote_ids, url="")
+    ids = quotes.filter(visibility__in=(PUBLIC, UNLISTED)).values_list("id", flat=True)
+    for batch in batched(list(ids), BATCH_SIZE):
+        publish(TweetsAmended(ids=tuple(batch), at=timezone.now()), service="tweets")
 
 
 def _leave_gaps(tweets: Collection[Tweet]) -> None:

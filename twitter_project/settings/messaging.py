@@ -58,6 +58,7 @@ WORK_TABLES = {
     "accounts_queuedmail",
     "accounts_resetrequest",
     "accounts_revocation",
+    "accounts_suspendedfollower",
     "archives_job",
     "federation_lane",
     "federation_pollupdate",

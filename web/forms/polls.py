@@ -3,10 +3,13 @@
 from collections.abc import Mapping
 from typing import Any, Final, NamedTuple
 
+from django.conf import settings
+
 from common.errors import Invalid
 from grpc_services.domain.constants import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
 from hydration.shapes import Json
 from operations.json_types import Tweet
+from tweets import operations as tweets
 
 _OPTION_FIELDS = tuple(f"poll_{number}" for number in range(1, MAX_POLL_OPTIONS + 1))
 _FLAGS: Final = ("multiple", "hide_totals")
@@ -17,6 +20,7 @@ class VotesAtStake(NamedTuple):
 
     num_voters: int = 0
     can_be_kept: bool = False  # true if the author may keep them instead
+    must_be_kept: bool = False  # true if other servers would not let their people vote again
 
 
 def read_poll(form: Mapping[str, Any]) -> Json | None:
@@ -57,15 +61,24 @@ def find_votes_at_stake(
 ) -> VotesAtStake:
     """Predicts `tweets.rules.polls.change_poll`, and adds the rule for a new text.
 
-    A new text always resets a secret poll, because its voters cannot change their votes.
+    A new text resets a secret poll, because its voters cannot change their votes. After a remote
+    person has voted, only a change that other servers see in the options resets it.
     """
     poll, current_poll = tweet["poll"], editable_poll(tweet)
     if not (poll and current_poll and new_poll):
         return VotesAtStake()
     if poll["shows_voters"]:  # options that are added at the end keep the votes
         new_poll = new_poll | {"options": new_poll["options"][: len(poll["options"])]}
-    if any(new_poll.get(name) != current_poll[name] for name in ("options", *_FLAGS)):
-        return VotesAtStake(poll["num_voters"])
-    if is_new_question:
-        return VotesAtStake(poll["num_voters"], can_be_kept=poll["shows_voters"])
-    return VotesAtStake()
+    changed = {name for name in ("options", *_FLAGS) if new_poll.get(name) != current_poll[name]}
+    if not (changed or is_new_question):
+        return VotesAtStake()
+    if changed <= {"hide_totals"} and _has_remote_votes(tweet):
+        # The operation refuses a change of `hide_totals`, so the page need not ask.
+        num_voters = 0 if changed else poll["num_voters"]
+        return VotesAtStake(num_voters, can_be_kept=True, must_be_kept=True)
+    return VotesAtStake(poll["num_voters"], can_be_kept=poll["shows_voters"] and not changed)
+
+
+def _has_remote_votes(tweet: Tweet) -> bool:
+    is_possible = settings.FEDERATION != "off"
+    return is_possible and bool(tweets.find_remote_votes(tweet["id"])["has_remote_votes"])

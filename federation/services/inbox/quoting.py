@@ -8,6 +8,8 @@ from federation.errors import Dropped
 from federation.models import Actor, Incoming, Kind, SharedTweet, Stamp
 from federation.protocol.incoming import REJECT_QUOTE, Activity
 from federation.protocol.notes import SharedEntry
+from federation.protocol.posts import Post, read_post
+from federation.protocol.stored import as_json
 from federation.selectors import entries
 from federation.services.delivery import holders, publishing, queueing
 from federation.services.fetching import Fetcher, Task
@@ -17,7 +19,7 @@ from grpc_services.clients import remote_tweets, tweets
 
 
 def apply_request(row: Incoming, request: Activity, fetcher: Fetcher) -> Task[bool]:
-    """Stores the quote as its `Create` would, and responds. Returns False if the request waits."""
+    """Stores the quote if it is allowed, and responds. Returns False if the request waits."""
     actor, entry = row.signer, entries.find_entry(request.target_id)
     if entry is None or entry.tweet.reposted_by_id:
         raise Dropped("unknown_object")
@@ -25,13 +27,25 @@ def apply_request(row: Incoming, request: Activity, fetcher: Fetcher) -> Task[bo
     if entry.is_restricted and not (actor.handle and entries.find_readers(entry, [actor])):
         raise Dropped("unknown_object")
     try:
-        if not (yield from receiving_posts.apply(row, request, fetcher)):
+        post = yield from _get_instrument(row, request, fetcher)
+        create = request._replace(post=as_json(post._replace(requested_id=entry.tweet.id)))
+        if not (yield from receiving_posts.apply(row, create, fetcher)):
             return False
     except Dropped:
         _respond(actor, request, entry)
         raise
     _respond(actor, request, entry)
     return True
+
+
+def _get_instrument(row: Incoming, request: Activity, fetcher: Fetcher) -> Task[Post]:
+    if request.post:
+        return Post(**request.post)
+    with receiving_posts.stepping_aside(row, request):
+        post = read_post((yield from fetcher.get_document(request.post_uri)))
+    if post.author_uri != row.signer.uri:
+        raise Dropped("wrong_origin")
+    return post
 
 
 def _respond(actor: Actor, request: Activity, entry: SharedEntry) -> None:

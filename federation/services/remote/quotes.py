@@ -91,7 +91,7 @@ def _check_stamp(uri: str, post: Post, quoted: Tweet, fetcher: Fetcher) -> Task[
 
 
 def add_fields(resolved_post: RemotePost, post: Post, author: Actor, quote: Quote) -> RemotePost:
-    if not (post.quote_uri or post.quoters or post.restates_policy):
+    if not (post.quote_uri or post.quoters or post.restates_policy or post.requested_id):
         return resolved_post
     return resolved_post._replace(
         is_wanted=resolved_post.is_wanted or bool(quote.quoted and not quote.quoted.uri),
@@ -100,6 +100,7 @@ def add_fields(resolved_post: RemotePost, post: Post, author: Actor, quote: Quot
         consent=quote.consent,
         quote_policy=quotes.find_policy(post.quoters, author.followers_uri),
         restates_policy=post.restates_policy,
+        requested_id=post.requested_id,
     )
 
 

@@ -96,7 +96,7 @@ LEFT_OUT = {
     "expires with its session, and the settings list it until then": ["accounts.Login"],
     "is work in progress": [
         *("accounts.Broadcast", "accounts.BroadcastTurn"),
-        "accounts.DomainChange",
+        *("accounts.DomainChange", "accounts.SuspendedFollower"),
         "accounts.LastUnreadMail",
         *("accounts.QueuedMail", "tweets.IdempotencyKey", "tweets.Recount", "tweets.Completion"),
         *("accounts.Alert", "archives.Job", "archives.Problem", "notifications.Push"),

@@ -57,7 +57,8 @@ def test_the_workers_commands_run_each_of_their_jobs_once(settings: Settings) ->
     [
         (
             "FEDERATION",
-            {"apply_domain_changes", "apply_moves", "evict_oldest", "prune_remote_posts"},
+            {"apply_domain_changes", "apply_moves", "evict_oldest", "prune_remote_posts"}
+            | {"remove_suspended_followers"},
         ),
         ("MEMBERS_ONLY", {"send_broadcasts"}),
         ("OIDC_ISSUER", {"expire_identities"}),

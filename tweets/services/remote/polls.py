@@ -5,8 +5,6 @@ A *copy* is a poll as it has just arrived. Its `ended` means that its server has
 
 from dataclasses import replace
 
-from django.db.models import Sum
-from django.db.models.functions import Length
 from django.utils import timezone
 
 from common.database.transactions import atomic
@@ -16,40 +14,42 @@ from grpc_services.clients.remote_tweets import RemotePost
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import PollEnded, PollVoted
 from messaging.outbox import publish
-from tweets.models import RemoteTweet, Tweet, TweetVersion, Vote
-from tweets.rules.polls import is_over
+from tweets.models import RemoteTweet, Tweet, TweetVersion
+from tweets.rules.polls import asks_the_same, is_over
 from tweets.services.polls import schedule_ends
 
 
 def read_poll(post: RemotePost) -> Poll | None:
     """Returns the copy. One that is over has ended at once, so its end causes no event."""
     copy = polls.load(post.poll)
-    return copy and replace(copy, ended=is_over(copy))
+    return copy and replace(copy, ended=is_over(copy), is_final=copy.ended)
 
 
 def update_numbers(tweet_id: int, post: RemotePost) -> None:
-    """Applies a copy of the stored version. Such copies have no order, but their numbers grow."""
+    """Applies a copy of the stored version.
+
+    A closed copy is later than every open one. Open copies have no order, but their numbers grow.
+    """
     if (copy := polls.load(post.poll)) is None:
         return
     with atomic("tweets"):
         row = Tweet.objects.lock([tweet_id]).get(tweet_id)
-        if row is None or not (poll := polls.load(row.poll)) or not _asks_the_same(poll, copy):
+        if row is None or not (poll := polls.load(row.poll)) or not asks_the_same(poll, copy):
             return
         if not RemoteTweet.objects.filter(id=tweet_id, version=post.version).exists():
             return
-        # The final result counts even if that server has not taken the votes of our members.
-        tolerance = _count_choices_of_members(tweet_id, poll) if copy.ended else 0
-        if sum(copy.votes) >= sum(poll.votes) - tolerance:
+        if copy.ended or (not poll.is_final and sum(copy.votes) >= sum(poll.votes)):
             poll = replace(poll, votes=copy.votes, num_voters=copy.num_voters)
         if copy.ended:
-            poll = replace(poll, ended=True, expires_at=min(poll.expires_at, copy.expires_at))
+            expires_at = min(poll.expires_at, copy.expires_at)
+            poll = replace(poll, ended=True, is_final=True, expires_at=expires_at)
         _save(row, poll)
 
 
 def apply_version(row: Tweet, copy: Poll | None) -> dict[str, str]:
     """Applies a later version to the locked tweet. Returns the column if the change is an edit."""
     poll = polls.load(row.poll)
-    if poll and copy and _asks_the_same(poll, copy):
+    if poll and copy and asks_the_same(poll, copy):
         _save(row, replace(copy, round=poll.round))
         return {}
     if not (poll or copy):
@@ -60,15 +60,6 @@ def apply_version(row: Tweet, copy: Poll | None) -> dict[str, str]:
         copy = replace(copy, round=last_round + 1)
     schedule_ends([row.id], {row.id: copy} if copy else {})
     return {"poll": polls.dump(copy)}
-
-
-def _asks_the_same(poll: Poll, copy: Poll) -> bool:
-    return (poll.options, poll.multiple) == (copy.options, copy.multiple)
-
-
-def _count_choices_of_members(tweet_id: int, poll: Poll) -> int:
-    votes = Vote.objects.filter(tweet_id=tweet_id, round=poll.round)
-    return votes.aggregate(count=Sum(Length("choices")))["count"] or 0
 
 
 def _save(row: Tweet, poll: Poll) -> None:

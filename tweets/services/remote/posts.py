@@ -109,7 +109,10 @@ def _create(post: RemotePost) -> int:
         check_reply(parent, user_id=post.user_id, visibility=post.visibility)
         tweet = replace(tweet, parent_id=parent.id, root_id=parent.root_id or parent.id)
     reaches_member = bool(parent and not parent.url) or not all(map(is_handle, usernames.values()))
-    quoted = quotes.find_quoted(post)
+    quoted = quotes.find_quoted(tweet, post)
+    permissions.store_requested_quote.check(
+        is_requested=bool(post.requested_id), is_accepted=quoted is not None
+    )
     reaches_member |= bool(quoted and not quoted.url and post.visibility != MENTIONED)
     permissions.store_remote_post.check(
         is_wanted=post.is_wanted, reaches_member=reaches_member, visibility=post.visibility
@@ -239,6 +242,8 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
     """
     permissions.edit_tweet.check(user_id=post.user_id, author_id=known_post.user_id)
     id = known_post.id
+    if post.requested_id:
+        quotes.add_reader(id, post)
     if post.version == known_post.version:
         polls.update_numbers(id, post)
         quotes.amend(id, post)
@@ -292,6 +297,7 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
         if media_column != row.media:
             images.publish_change(id, old_files, files)
         images.request_images(files, tweet_id=id, user_id=row.user_id)
+    quotes.detach_from_former_recipient(original)
     return id
 
 

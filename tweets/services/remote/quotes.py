@@ -16,9 +16,10 @@ from grpc_services.clients.remote_people import require_remote
 from grpc_services.clients.remote_tweets import RemotePost
 from grpc_services.clients.tweets import Mention
 from grpc_services.clients.tweets import Tweet as TweetRecord
-from grpc_services.domain.constants import EVERYONE
+from grpc_services.domain.constants import EVERYONE, FOLLOWERS, MENTIONED
 from hydration.invalidate import Change, drop_after_commit
 from hydration.read import is_visible
+from hydration.visibility import audience_of
 from messaging.events import PolicyChanged, QuoteAttached, TweetsAmended
 from messaging.outbox import publish
 from tweets import permissions, selectors
@@ -32,10 +33,15 @@ from tweets.text.entities import dump_mentions, entities_of, load_mentions
 _LINK = re.compile(r"(?<!\S)RE: (https://\S+)$", re.MULTILINE)
 
 
-def find_quoted(post: RemotePost) -> TweetRecord | None:
-    """Returns the tweet that the post may embed."""
+def find_quoted(tweet: TweetRecord, post: RemotePost) -> TweetRecord | None:
+    """Returns the tweet that the post may embed. `tweet` is the post, which need not be written.
+
+    A member must be able to read the quote, or they could not take their tweet out of it.
+    """
     quoted = selectors.find_tweet(post.quoted_id) if post.consent == "given" else None
     if quoted is None or not permissions.embed_in_remote_post.allows(visibility=quoted.visibility):
+        return None
+    if post.requested_id not in (0, quoted.id):
         return None
     if quoted.url:  # its own server has applied its policy
         return quoted
@@ -43,12 +49,21 @@ def find_quoted(post: RemotePost) -> TweetRecord | None:
         check_quote(quoted, user_id=post.user_id)
     except Forbidden:
         return None
+    quote = embed(tweet, quoted, post)
+    if audience_of(quote) and not is_visible(quote, viewer_id=quoted.user_id):
+        return None
     return quoted if is_visible(quoted, viewer_id=post.user_id) else None
+
+
+def _is_requested(tweet: TweetRecord, post: RemotePost) -> bool:
+    """Returns whether the quoter's server sends this post for followers to the quoted member."""
+    return bool(post.requested_id) and tweet.visibility == FOLLOWERS
 
 
 def embed(tweet: TweetRecord, quoted: TweetRecord | None, post: RemotePost) -> TweetRecord:
     """Completes a post that is not written yet."""
     if quoted:
+        tweet = replace(tweet, is_quote_requested=_is_requested(tweet, post))
         return without_link(replace(tweet, quote_of=quoted.id, quote_user_id=quoted.user_id), post)
     if post.consent == "revoked":
         return without_link(replace(tweet, quote_detached=True), post)
@@ -87,6 +102,23 @@ def amend(id: int, post: RemotePost) -> None:
         if post.restates_policy:
             _set_policy(tweet, post)
         _apply_consent(tweet, post)
+
+
+def add_reader(id: int, post: RemotePost) -> None:
+    """Lets a member read a quote for followers that already embeds their tweet, after a request."""
+    quotes = Tweet.objects.filter(id=id, quote_of=post.requested_id, visibility=FOLLOWERS)
+    with atomic("tweets"):
+        if quotes.filter(is_quote_requested=False).update(is_quote_requested=True):
+            drop_after_commit("tweets", Change(entries=[id]))
+            _publish_attached(quotes.get())
+
+
+def detach_from_former_recipient(original: TweetRecord) -> None:
+    """Takes a member's tweet out of a direct message whose edit no longer addresses them."""
+    tweet = selectors.find_tweet(original.id) if original.visibility == MENTIONED else None
+    quoted = selectors.find_tweet(tweet.quote_of) if tweet and tweet.quote_of else None
+    if tweet and quoted and not quoted.url and quoted.user_id not in tweet.recipient_ids:
+        detach(tweet.id, user_id=quoted.user_id, by_quoter=True)
 
 
 def edit(tweet: TweetRecord, post: RemotePost) -> None:
@@ -134,10 +166,12 @@ def _apply_consent(tweet: TweetRecord, post: RemotePost) -> None:
     if tweet.quote_detached or not post.consent:
         return
     if post.consent == "revoked" and tweet.quote_of:
-        detach(tweet.id, user_id=tweet.quote_user_id or 0)
+        # Another post's stamp proves nothing, and must not pass for a member's own revocation.
+        if post.quoted_id == tweet.quote_of:
+            detach(tweet.id, user_id=tweet.quote_user_id or 0)
     elif post.consent == "revoked":
         _replace_link(tweet, None, post)
-    elif not (tweet.quote_of and _has_quoted(tweet)) and (quoted := find_quoted(post)):
+    elif not (tweet.quote_of and _has_quoted(tweet)) and (quoted := find_quoted(tweet, post)):
         require_remote(post.user_id)
         _replace_link(tweet, quoted, post)
 
@@ -160,13 +194,22 @@ def _replace_link(tweet: TweetRecord, quoted: TweetRecord | None, post: RemotePo
             quote_of=quoted.id if quoted else None,
             quote_user_id=quoted.user_id if quoted else None,
             quote_detached=quoted is None,
+            is_quote_requested=_is_requested(tweet, post),
         )
         drop_after_commit("tweets", Change(entries=[row.id]))
         if quoted is None:
             publish(TweetsAmended(ids=(row.id,), at=now), service="tweets")
             return
         count_quote(quoted.id)
-        event = QuoteAttached(
-            id=row.id, user_id=row.user_id, quote_of=quoted.id, quote_user_id=quoted.user_id, at=now
-        )
-        publish(event, service="tweets")
+        _publish_attached(Tweet.objects.get(id=row.id))
+
+
+def _publish_attached(row: Tweet) -> None:
+    event = QuoteAttached(
+        id=row.id,
+        user_id=row.user_id,
+        quote_of=row.quote_of or 0,
+        quote_user_id=row.quote_user_id or 0,
+        at=timezone.now(),
+    )
+    publish(event, service="tweets")

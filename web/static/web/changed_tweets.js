@@ -3,6 +3,7 @@ import { showTimes } from "./times.js";
 
 export async function showEdit(id, filtered) {
   const response = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } });
+  if (response.status === 404) for (const tweet of document.querySelectorAll(`.tweet[data-id="${id}"]`)) hide(tweet, "This post is unavailable.");
   if (!response.ok) return;
   const card = new DOMParser().parseFromString(await response.text(), "text/html");
   for (const tweet of document.querySelectorAll(`.tweet[data-id="${id}"]`)) {

@@ -23,7 +23,7 @@ def named(*names):
 @pytest.mark.parametrize(
     "properties",
     [
-        {"endTime": None},
+        {"endTime": None, "closed": "soon"},
         {"endTime": "soon"},
         {"endTime": "9999-12-31T23:59:59-23:00"},
         {"type": "Note"},

@@ -15,3 +15,14 @@ def notified(as_alice):
     return lambda: [
         row["kind"] for row in as_alice.get("/users/me/notifications").json()["notifications"]
     ]
+
+
+@pytest.fixture
+def ask(fediverse, dora):
+    """Sends dora's request for her note, and returns the responses."""
+
+    def ask(note, **changes):
+        fediverse.send(dora, "QuoteRequest", note["quote"], **{"instrument": note} | changes)
+        return dora.peer.take()
+
+    return ask

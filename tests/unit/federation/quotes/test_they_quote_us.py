@@ -8,19 +8,8 @@ from accounts import services as accounts
 from common.fediverse.ids import tweet_uri, user_uri
 from tests.support.features.federating import account_of, tweet_of
 from tests.support.servers.peers import edit_of
-from tests.support.servers.quoting_peers import can_quote
+from tests.support.servers.quoting_peers import add_stamp, can_quote, remove_stamp
 from tweets.models import Tweet
-
-
-@pytest.fixture
-def ask(fediverse, dora):
-    """Sends dora's request for her note, and returns the responses."""
-
-    def ask(note, **changes):
-        fediverse.send(dora, "QuoteRequest", note["quote"], **{"instrument": note} | changes)
-        return dora.peer.take()
-
-    return ask
 
 
 @pytest.mark.parametrize("name", ["quote", "quoteUrl", "quoteUri", "_misskey_quote"])
@@ -62,7 +51,9 @@ def test_a_request_gets_a_stamp(fediverse, dora, alice, post, ask, is_embedded):
 
 
 @pytest.mark.parametrize("reason", ["nobody", "followers", "our block", "their block"])
-def test_a_refused_quote_keeps_its_link(fediverse, dora, alice, post, ask, notified, reason):
+def test_a_refused_quote_needs_its_create_and_keeps_its_link(
+    fediverse, dora, alice, post, ask, notified, reason
+):
     id = post(quote_policy="everyone" if "block" in reason else reason)
     if reason == "our block":
         accounts.block(user_id=alice.id, target_id=fediverse.look_up(dora.uri).result_id)
@@ -71,6 +62,8 @@ def test_a_refused_quote_keeps_its_link(fediverse, dora, alice, post, ask, notif
     note = dora.note("Look", quote=tweet_uri(id))
 
     response = ask(note)[-1]
+    assert Tweet.objects.count() == 1  # its server may never publish it
+    fediverse.send(dora, "Create", note)
 
     quote = tweet_of(note)
     assert (response["type"], quote.quote_of, notified()) == ("Reject", None, [])
@@ -97,7 +90,16 @@ def test_not_even_a_reader_quotes_a_restricted_tweet(fediverse, dora, alice, pos
 
     [response] = ask(note)
 
-    assert (response["type"], tweet_of(note).quote_of) == ("Reject", None)
+    assert (response["type"], Tweet.objects.count()) == ("Reject", 1)
+
+
+@pytest.mark.parametrize("is_embedded", [True, False])
+def test_a_follow_does_not_publish_a_refused_quote(dora, follow, post, ask, feed, is_embedded):
+    note = dora.note("Look", quote=tweet_uri(post("ours", quote_policy="nobody")))
+
+    response = ask(note, instrument=note if is_embedded else note["id"])[-1]
+
+    assert (response["type"], feed()) == ("Reject", ["ours"])
 
 
 def test_a_quote_of_an_unshared_tweet_is_dropped(fediverse, dora, bob, sign_in, post, ask, results):
@@ -128,7 +130,10 @@ def test_a_request_counts_only_for_its_signers_quote_of_its_object(
     ]
 
     assert [response["type"] for response in responses] == ["Reject"]
-    assert results() == {"applied": 2, "wrong_signer": 1, "wrong_origin": 1, "malformed": 1}
+    assert Tweet.objects.exclude(url="").get() == tweet_of(emils)
+    assert results() == dict.fromkeys(
+        ("applied", "not_permitted", "wrong_signer", "wrong_origin", "malformed"), 1
+    )
 
 
 def test_detaching_deletes_the_stamp_for_good(fediverse, dora, emil, as_alice, post, ask, notified):
@@ -159,6 +164,22 @@ def test_an_edit_that_drops_the_quote_causes_no_delivery(fediverse, dora, post, 
     assert (Tweet.objects.get(id=id).num_quotes, dora.peer.take()) == (0, [])
 
 
+def test_another_posts_missing_stamp_revokes_nothing(fediverse, dora, emil, alice, post):
+    fediverse.follow(emil, alice)
+    id, other = post(), emil.note()
+    fediverse.look_up(other["id"])
+    stamp = add_stamp(emil, other["id"], "")
+    remove_stamp(emil, stamp)
+    emil.peer.take()
+
+    for _ in range(3):
+        note = fediverse.publish(dora, quote=tweet_uri(id))
+        fediverse.send(dora, "Update", note | {"quote": other["id"], "quoteAuthorization": stamp})
+
+    assert (emil.peer.take(), dora.peer.take()) == ([], [])
+    assert Tweet.objects.get(id=id).num_quotes == 3
+
+
 def test_an_edit_that_names_an_unknown_post_detaches(fediverse, dora, emil, post):
     note = fediverse.publish(dora, quote=tweet_uri(id := post()))
 
@@ -176,9 +197,12 @@ def test_an_edit_keeps_the_quote_of_a_tweet_that_is_no_longer_shared(fediverse, 
     assert (tweet_of(note).content, tweet_of(note).quote_of) == ("Changed", int(id))
 
 
-def test_a_second_request_passes_under_a_new_policy(dora, alice, as_alice, post, ask, notified):
+def test_a_second_request_passes_under_a_new_policy(
+    fediverse, dora, alice, as_alice, post, ask, notified
+):
     id = post(quote_policy="nobody")
     note = dora.note(quote=tweet_uri(id), mentions=[user_uri(alice.id)])
+    fediverse.send(dora, "Create", note)
     ask(note)
     assert notified() == ["mention"]
     as_alice.patch(f"/tweet/{id}/policy", {"quote_policy": "everyone"})
@@ -209,15 +233,6 @@ def test_the_create_the_request_and_the_stamp_come_in_any_order(
     assert (quote["content"], quote["edited_at"], notified()) == ("Look", None, ["quote"])
     assert quote["quoted"]["num_quotes"] == 1
     assert {accept["result"] for accept in dora.peer.take()} == {f"{uri}/quotes/{quote['id']}"}
-
-
-def test_a_quote_for_followers_stays_hidden_from_its_subject(dora, as_alice, post, ask, notified):
-    id = post()
-
-    [response] = ask(dora.note(quote=tweet_uri(id), to=dora.followers))
-
-    assert (response["type"], notified()) == ("Accept", [])
-    assert as_alice.get(f"/tweet/{id}/quotes").json()["tweets"] == []
 
 
 @pytest.mark.django_db(transaction=True)  # a commit invalidates the cache

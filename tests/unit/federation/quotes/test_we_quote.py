@@ -5,7 +5,7 @@ import pytest
 from common.fediverse.ids import tweet_uri
 from federation.models import Stamp
 from tests.support.features.federating import share, tweet_of
-from tests.support.servers.peers import Person
+from tests.support.servers.peers import Person, edit_of
 from tests.support.servers.quoting_peers import add_stamp, remove_stamp
 from tweets.models import Tweet
 
@@ -76,6 +76,28 @@ def test_a_reject_or_the_stamps_delete_detaches(fediverse, dora, quoted, asked, 
     note = dora.peer.take()[-1]["object"]
     assert (get_quote().quote_detached, tweet_of(quoted).num_quotes) == (True, 0)
     assert ("quote" in note, note["content"], Stamp.objects.count()) == (False, "<p>Look</p>", 0)
+
+
+@pytest.mark.parametrize("deleted", ["post", "account"])
+def test_a_deleted_post_leaves_the_quote_by_one_update(
+    fediverse, dora, emil, alice, quoted, post, deleted
+):
+    fediverse.follow(emil, alice)
+    post("Look", quote_of=str(tweet_of(quoted).id))
+    post("Psst", quote_of=str(tweet_of(quoted).id), visibility="followers")
+    fediverse.run()
+    emil.peer.take()
+
+    if deleted == "account":
+        fediverse.send(dora, "Delete", dora.uri)
+    for _ in range(3 if deleted == "post" else 0):
+        fediverse.send(dora, "Delete", quoted["id"])
+        fediverse.send(dora, "Create", edit_of(quoted))
+
+    [update] = emil.peer.take()
+    note = update["object"]
+    assert (update["type"], note["id"]) == ("Update", tweet_uri(get_quote().id))
+    assert ("quote" in note, "updated" in note) == (False, True)
 
 
 def test_a_delete_by_somebody_else_counts_only_if_the_stamp_is_gone(

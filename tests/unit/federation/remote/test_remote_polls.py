@@ -234,6 +234,59 @@ def test_the_result_counts_although_it_lacks_our_vote(fediverse, dora, ask, read
     assert totals(read(note)["poll"]) == [0, 2]
 
 
+@pytest.mark.parametrize("order", [1, -1], ids=["closed last", "closed first"])
+def test_a_closed_copy_wins_with_fewer_votes(fediverse, dora, ask, read, order):
+    note = ask()
+
+    for copy in [counted(note, 5, 4), counted(note, 3, 4, closed=in_hours(0))][::order]:
+        fediverse.send(dora, "Update", copy)
+
+    assert totals(read(note)["poll"]) == [3, 4]
+
+
+def test_an_open_copy_changes_no_poll_that_arrived_closed(fediverse, dora, ask, read):
+    note = ask(oneOf=options_of({"Tea": 3, "Coffee": 4}), closed=True)
+
+    fediverse.send(dora, "Update", counted(note, 5, 4, closed=None))
+
+    assert totals(read(note)["poll"]) == [3, 4]
+
+
+def test_an_expired_poll_takes_numbers_from_a_server_that_never_closes(fediverse, dora, ask, read):
+    note = ask(endTime=in_hours(-1))
+
+    fediverse.send(dora, "Update", counted(note, 5, 4))
+
+    assert totals(read(note)["poll"]) == [5, 4]
+
+
+def test_a_poll_without_an_end_takes_votes_until_it_is_closed(
+    fediverse, peer, dora, ask, read, vote, notified
+):
+    note = ask(endTime=None)
+
+    poll = vote(note, 1).json()["tweet"]["poll"]
+    fediverse.run()
+    assert (poll["endless"], poll["expires_at"]) == (True, "3000-01-01T00:00:00.000Z")
+    assert peer.take()[0]["object"]["name"] == "Coffee"
+    assert [finding for page in audit.find() for finding in page.findings] == []
+
+    fediverse.send(dora, "Update", counted(note, 0, 1, closed="2026-01-01T00:00:00Z"))
+
+    poll = read(note)["poll"]
+    assert (poll["ended"], poll["expires_at"]) == (True, "2026-01-01T00:00:00.000Z")
+    assert ("endless" in poll, notified()) == (False, ["poll"])
+
+
+def test_pages_and_apps_show_no_time_for_a_poll_without_an_end(alice, alices, visit, ask):
+    ask(endTime=None)
+
+    page, [status] = visit(alice).get("/home").text, alices.get("timelines/home")
+
+    assert ("0 voters" in page, "· Ends" in page) == (True, False)
+    assert (status["poll"]["expires_at"], status["poll"]["expired"]) == (None, False)
+
+
 def test_a_poll_that_arrives_late_has_ended(ask, read, vote):
     note = ask(content="", published=in_hours(-50), endTime=in_hours(-30))
 
