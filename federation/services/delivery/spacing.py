@@ -9,11 +9,11 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 
-from django.db.models import F, Q
+from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
 from common.database.transactions import atomic
-from federation.models import Delivery, Hold, Kind, Wait
+from federation.models import Delivery, Hold, Kind, ReceivedActivity, Wait
 from federation.protocol import uris
 from federation.protocol.notes import SharedEntry
 from federation.services.delivery import waiting
@@ -56,6 +56,8 @@ def hold_back(heads: Sequence[Delivery], entries: Mapping[int, SharedEntry]) -> 
         row.id: _list_needs(row, entries.get(row.id)) for row in heads if row.num_waits < MAX_WAITS
     }
     ends = _find_ends(set().union(*needs.values()))
+    posts = [row for row in heads if row.id in needs and _is_for_followers(entries.get(row.id))]
+    block_times = _find_unsent_blocks(posts)
     ready_rows = []
     for row in heads:
         times = [
@@ -64,7 +66,8 @@ def hold_back(heads: Sequence[Delivery], entries: Mapping[int, SharedEntry]) -> 
             for hold, end in ends[topic]
             if hold.delivery_id < row.id and hold.activity != _name_activity(row)
         ]
-        if times:
+        # The holds come first, because the host may confirm a removal while they last.
+        if times := times or block_times.get(row.id, []):
             _set_aside(row, entries.get(row.id), max(times))
         else:
             ready_rows.append(row)
@@ -102,6 +105,32 @@ def _find_ends(topics: Collection[str]) -> dict[str, list[tuple[Hold, datetime]]
         elif hold.delivery_id in queued_ids:
             ends[hold.topic].append((hold, now + _RECHECK_PAUSE))
     return ends
+
+
+def _is_for_followers(entry: SharedEntry | None) -> bool:
+    return entry is not None and entry.is_restricted and not entry.is_direct
+
+
+def _find_unsent_blocks(posts: Collection[Delivery]) -> dict[int, list[datetime]]:
+    """Returns, by delivery id, when the sender's short blocks for that host stop waiting.
+
+    A host that has not confirmed the `Reject` may still show a post to the removed follower.
+    """
+    lane_ids = {row.id: waiting.side_lane_id(uris.host_of_stored(row.inbox)) for row in posts}
+    confirmations = ReceivedActivity.objects.filter(
+        actor__uri=OuterRef("actor_uri"), uri=OuterRef("follow_uri"), undone_at__isnull=False
+    )
+    blocks = Delivery.objects.filter(
+        ~Exists(confirmations),
+        lane_id__in=lane_ids.values(),
+        kind=Kind.BLOCK,
+        waits_for=Wait.CONFIRMATION,
+    )
+    times = defaultdict(list)
+    for block in blocks:
+        if block.waits_until:
+            times[block.sender_id, block.lane_id].append(block.waits_until)
+    return {row.id: times[row.sender_id, lane_ids[row.id]] for row in posts}
 
 
 def _set_aside(head: Delivery, entry: SharedEntry | None, until: datetime) -> None:

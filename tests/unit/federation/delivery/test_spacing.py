@@ -135,6 +135,27 @@ def test_only_restricted_posts_wait_for_a_removal(server, alice, pair, post):
     assert server.receiving.readers[tweet_uri(restricted_id)] == {yuki.uri}
 
 
+@pytest.mark.parametrize(
+    ("server", "is_delayed"), [(GOTOSOCIAL, True), (MASTODON, False)], indirect=["server"], ids=str
+)
+def test_a_post_for_followers_waits_for_the_block_unless_a_removal_is_confirmed(
+    server, alice, pair, post, is_delayed
+):
+    yuki = add_follower(server, alice, "yuki")
+    accounts.follow(follower_id=alice.id, following_id=pair["target_id"])
+    server.settle()
+    accounts.remove_follower(**pair)
+    uri = tweet_uri(post(visibility="followers"))
+    server.network.run_now()
+    server.deliver(len(server.outbox))
+    server.network.run_now()
+
+    send_after(server, 5)
+    assert (uri not in server.copies) == is_delayed
+    server.settle()
+    assert server.receiving.readers[uri] == {yuki.uri}
+
+
 def test_another_host_does_not_wait_for_a_removal(serve, server, alice, pair, post):
     other = serve(MASTODON)
     add_follower(other, alice, "emil")
