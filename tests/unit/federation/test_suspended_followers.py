@@ -4,7 +4,7 @@ import pytest
 from django.test import Client
 
 from accounts import services as accounts
-from accounts.models import Follow, FollowRequest
+from accounts.models import Follow, FollowRequest, SuspendedFollower
 from accounts.services.relations import suspended_followers
 from common.fediverse.ids import user_uri
 from common.ids import new_id
@@ -126,3 +126,18 @@ def test_the_other_forms_say_so_first(moderator, bob, dora, page):
 
     assert "does not bring those follows back" in queue
     assert "remote people lose their follows" in members
+
+
+def test_suspending_again_removes_a_follower_who_was_suspended_earlier(
+    fediverse, alice, dora, settle
+):
+    fediverse.follow(dora, alice)
+    accounts.suspend(user_id=account_of(dora).id)
+    SuspendedFollower.objects.all().delete()  # release 0.6.0 wrote no such row
+    (administrator := Client()).force_login(UserFactory.create(is_staff=True, is_superuser=True))
+
+    selection = {"action": "suspend", "_selected_action": [account_of(dora).id]}
+    administrator.post("/admin/accounts/user/", selection)
+    settle()
+
+    assert not Follow.objects.exists()
