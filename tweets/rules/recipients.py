@@ -8,6 +8,16 @@ from grpc_services.domain.recipients import find_chat_id, find_recipients
 from tweets.models import Tweet
 from tweets.text.entities import load_mentions
 
+# `chat_of` reads these columns of a direct message.
+CHAT_COLUMNS = (
+    "visibility",
+    "user_id",
+    "parent_user_id",
+    "mentions",
+    "recipients",
+    "is_quote_requested",
+)
+
 
 def recipients_of(tweet: Tweet) -> tuple[int, ...]:
     return find_recipients(

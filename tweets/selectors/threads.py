@@ -14,7 +14,7 @@ from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED, ReactionKind, ThreadMute
 from tweets import models
 from tweets.models import Tweet
-from tweets.rules.recipients import chat_of
+from tweets.rules.recipients import CHAT_COLUMNS, chat_of
 from tweets.selectors.listings import select_replies
 
 MAX_ANCESTORS = 40
@@ -127,8 +127,7 @@ def find_thread_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
 
 
 def _find_chat_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
-    columns = ("visibility", "user_id", "parent_user_id", "mentions", "recipients")
-    tweets = Tweet.objects.filter(id__in={pair.tweet_id for pair in pairs}).only(*columns)
+    tweets = Tweet.objects.filter(id__in={pair.tweet_id for pair in pairs}).only(*CHAT_COLUMNS)
     chats = {tweet.id: chat_id for tweet in tweets if (chat_id := chat_of(tweet))}
     mutes = models.ChatMute.objects.filter(
         user_id__in={pair.user_id for pair in pairs}, chat_id__in=set(chats.values())
