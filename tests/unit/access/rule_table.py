@@ -160,6 +160,9 @@ tweets.store_remote_post is_wanted=yes reaches_member=no visibility=followers  a
 tweets.store_remote_post is_wanted=no reaches_member=yes visibility=mentioned  allowed
 tweets.store_remote_post is_wanted=yes reaches_member=no visibility=mentioned  forbidden
 tweets.store_remote_post is_wanted=no reaches_member=no visibility=public      forbidden
+tweets.store_requested_quote is_requested=yes is_accepted=yes         allowed
+tweets.store_requested_quote is_requested=no is_accepted=no           allowed
+tweets.store_requested_quote is_requested=yes is_accepted=no          forbidden
 tweets.join_remote_reply visibility=public mentions_parent_author=no           allowed
 tweets.join_remote_reply visibility=followers mentions_parent_author=yes       allowed
 tweets.join_remote_reply visibility=followers mentions_parent_author=no        forbidden

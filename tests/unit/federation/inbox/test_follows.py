@@ -181,7 +181,8 @@ def test_a_profile_that_cannot_be_read_does_not_delay_an_undo(fediverse, peer, d
     fediverse.send(dora, "Update", dora.uri)
     fediverse.send(dora, "Undo", follow)
 
-    assert (Follow.objects.count(), Refresh.objects.count()) == (0, 1)
+    assert not Follow.objects.exists()
+    assert sorted(Refresh.objects.values_list("subject", flat=True)) == ["again", "profile"]
 
 
 def test_a_new_inbox_replaces_the_old_one(fediverse, dora, alice):

@@ -194,6 +194,7 @@ def test_nobody_acts_for_another_person(fediverse, peer, dora, alice, post, resu
 )
 def test_a_forwarded_delete_is_checked_at_the_origin(fediverse, peer, dora, alice, status, remains):
     fediverse.follow(dora, alice)
+    fediverse.look_up(Person(peer, "nora").uri)  # her actor shows that the host is up
     peer.routes[dora.path] = respond(status)
 
     fediverse.post(Person(fediverse.add_peer(), "emil"), dora.activity("Delete", dora.uri))

@@ -64,7 +64,8 @@ def test_a_long_article_arrives(fediverse, dora, follow):
 
     fediverse.send(dora, "Create", article)
 
-    assert tweet_of(article).content == f"Письмо\n{article['id']}"
+    excerpt = ("здравствуй " * 46)[:499] + "…"
+    assert tweet_of(article).content == f"Письмо\n\n{excerpt}\n{article['id']}"
 
 
 def test_a_long_article_can_be_looked_up(fediverse, dora, alice):

@@ -92,8 +92,9 @@ def test_a_long_post_is_cut_but_keeps_its_reader(fediverse, dora, alice, as_alic
     )
 
     content = as_alice.get(f"/tweet/{tweet_of(note).id}").json()["tweet"]["content"]
-    assert len(content) == 2000
-    assert content.endswith(f"…\n{note['id']}\n@alice")
+    text, _, ending = content.partition("\n")
+    assert (len(text), text[-1]) == (5000, "…")
+    assert ending == "[This post was too long, and was cut here.]\n@alice"
 
 
 def test_a_strangers_reply_joins_the_thread(fediverse, dora, post, as_alice):

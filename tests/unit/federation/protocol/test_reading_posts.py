@@ -28,7 +28,7 @@ FILE = "https://files.example/a.png"
         ({"type": "Article", "name": "A title", "to": EVERYONE}, f"A title\n\nhi\n{URL}"),
         ({"type": "Video", "url": "https://elsewhere.example/"}, f"hi\n{URL}"),
         (
-            {"type": "Question", "oneOf": [{"name": "yes"}, {"name": "no"}]},
+            {"type": "Question", "endTime": "soon", "oneOf": [{"name": "yes"}, {"name": "no"}]},
             f"hi\n\nPoll: {URL}\n- yes\n- no",
         ),
         ({"attachment": {"type": "Image", "url": "data:image/png,"}}, f"hi\n{URL}"),

@@ -113,6 +113,8 @@ def test_the_last_listed_actor_keeps_a_shared_handle(
 
     fediverse.send(dora, "Update", dora.uri)
     fediverse.publish(dora, "still here")
+    fediverse.pass_time(minutes=5)
+    fediverse.run()
 
     assert (owner_of(dora.handle), Refresh.objects.count()) == (group.uri, 0)
     account = User.objects.get(display_name="Renamed")
