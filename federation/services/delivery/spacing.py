@@ -9,10 +9,11 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 
+from django.db import connections
 from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
-from common.database.transactions import atomic
+from common.database.transactions import alias, atomic, execute_with_values
 from federation.models import Delivery, Hold, Kind, ReceivedActivity, Wait
 from federation.protocol import uris
 from federation.protocol.notes import SharedEntry
@@ -48,6 +49,7 @@ _PERSON_KINDS = (
     *(Kind.BLOCK, Kind.UNDO_BLOCK),
 )
 _REACTION_KINDS = (Kind.LIKE, Kind.UNDO_LIKE, Kind.ANNOUNCE, Kind.UNDO_ANNOUNCE)
+_HOLD_SQL = "INSERT INTO federation_hold (topic, delivery_id, activity, until) {rows}"
 
 
 def hold_back(heads: Sequence[Delivery], entries: Mapping[int, SharedEntry]) -> list[Delivery]:
@@ -57,7 +59,7 @@ def hold_back(heads: Sequence[Delivery], entries: Mapping[int, SharedEntry]) -> 
     }
     ends = _find_ends(set().union(*needs.values()))
     posts = [row for row in heads if row.id in needs and _is_for_followers(entries.get(row.id))]
-    block_times = _find_unsent_blocks(posts)
+    block_times = _find_unsent_blocks(posts) if posts else {}
     ready_rows = []
     for row in heads:
         times = [
@@ -75,10 +77,7 @@ def hold_back(heads: Sequence[Delivery], entries: Mapping[int, SharedEntry]) -> 
 
 
 def record_acceptances(accepted: Iterable[tuple[Delivery, SharedEntry | None]]) -> None:
-    until = timezone.now() + GAP
-    Hold.objects.bulk_create(
-        hold for row, entry in accepted for hold in _build(row, _list_marks(row, entry), until)
-    )
+    _hold({row: _list_marks(row, entry) for row, entry in accepted}, timezone.now() + GAP)
 
 
 def is_recent(kinds: Collection[Kind], *, user_id: int, actor_uri: str, within: timedelta) -> bool:
@@ -91,8 +90,10 @@ def is_recent(kinds: Collection[Kind], *, user_id: int, actor_uri: str, within: 
 
 def _find_ends(topics: Collection[str]) -> dict[str, list[tuple[Hold, datetime]]]:
     """Returns the holds that are in force, by topic, each with the time at which it may end."""
-    now, ends = timezone.now(), defaultdict(list)
-    holds = list(Hold.objects.filter(topic__in=topics))
+    now = timezone.now()
+    ends: dict[str, list[tuple[Hold, datetime]]] = defaultdict(list)
+    if not (holds := list(Hold.objects.filter(topic__in=topics))):
+        return ends
     # A delivery keeps its holds until it is sent, or it could be overtaken when its wait ends.
     queued_rows = Delivery.objects.filter(
         id__in=[hold.delivery_id for hold in holds if hold.until <= now],
@@ -140,7 +141,7 @@ def _set_aside(head: Delivery, entry: SharedEntry | None, until: datetime) -> No
     with atomic("federation"):
         waiting.set_aside(head, same_activity, Wait.SPACING, until)
         Delivery.objects.filter(id=head.id).update(num_waits=F("num_waits") + 1)
-        Hold.objects.bulk_create(_build(head, topics, until))
+        _hold({head: topics}, until)
 
 
 def _list_needs(row: Delivery, entry: SharedEntry | None) -> list[str]:
@@ -181,8 +182,8 @@ def _name_activity(row: Delivery) -> str:
     return f"{row.kind} {row.subject_id} {row.version}"
 
 
-def _build(row: Delivery, topics: Iterable[str], until: datetime) -> list[Hold]:
-    activity = _name_activity(row)
-    return [
-        Hold(topic=topic, delivery_id=row.id, activity=activity, until=until) for topic in topics
-    ]
+def _hold(topics: Mapping[Delivery, Iterable[str]], until: datetime) -> None:
+    """Writes with plain SQL, because each delivery to each inbox pays for this."""
+    end = connections[alias("federation")].ops.adapt_datetimefield_value(until)
+    rows = [(topic, row.id, _name_activity(row), end) for row in topics for topic in topics[row]]
+    execute_with_values("federation", _HOLD_SQL, rows)
