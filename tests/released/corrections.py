@@ -10,7 +10,12 @@ so the next release empties these tables.
 
 CORRECTIONS: dict[str, dict[str, str]] = {
     "http": {},
-    "mastodon": {},
+    "mastodon": {
+        "Poll in responses > expires_at: type was string, is null or string": (
+            "Mastodon documents null, and apps read it. Only a remote poll without an end has it, "
+            "which was text and no poll before."
+        ),
+    },
     "grpc": {},
     "commands": {},
     "variables": {},
