@@ -116,7 +116,9 @@ def test_it_refuses_an_activity_without_our_signature(fedify, site, alice):
 
     site.post(f"{fedify.url}/inbox", json=like | {"id": f"{alice.uri}#like"})
 
-    assert fedify.call("take_traffic")["served"][-1]["status"] == 401
+    # An earlier test's activity may arrive meanwhile, because it has kept its distance.
+    statuses = [request["status"] for request in fedify.call("take_traffic")["served"]]
+    assert [status for status in statuses if status not in (200, 202)] == [401]
     assert fedify.call("read_inbox", actor=alice.uri) == []
 
 

@@ -34,7 +34,7 @@ TEXTS = {
     "attachments 10": "Recipe\nURL",
     "hashtags 8": "text\n\n#CamelCase",
     "html_tags 30": "Audio\nhttps://HOST/assets/cow_moo.mp3",
-    "object_types 1": "name\nURL",
+    "object_types 1": "name\n\nsummary\nURL",
 }
 
 
