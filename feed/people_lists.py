@@ -15,7 +15,7 @@ from hydration.read import load_people
 def read_list(list_id: int, *, viewer_id: int, bounds: Bounds, limit: int) -> FeedPage:
     """Returns a page of a list's feed. Raises `NotFound` unless the viewer owns the list."""
     member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
-    return fill_page(partial(_read_chunk, viewer_id, member_ids, bounds), bounds, limit=limit)
+    return fill_page(partial(read_chunk, viewer_id, member_ids, bounds), bounds, limit=limit)
 
 
 def read_list_conversations(
@@ -23,11 +23,11 @@ def read_list_conversations(
 ) -> ConversationsPage:
     """Works like `read_list`, but groups replies with the tweets that they reply to."""
     member_ids = lists.get_member_ids(list_id=list_id, user_id=viewer_id)
-    read = partial(_read_chunk, viewer_id, member_ids, Bounds())
+    read = partial(read_chunk, viewer_id, member_ids, Bounds())
     return fill_conversations(read, viewer_id, cursor=cursor, limit=limit, member_ids=member_ids)
 
 
-def _read_chunk(
+def read_chunk(
     viewer_id: int, member_ids: Sequence[int], bounds: Bounds, key: int, limit: int
 ) -> Chunk:
     def find(before_id: int | None, count: int) -> Sequence[tweets.Entry]:

@@ -78,10 +78,13 @@ def hydrate(skeleton: Skeleton, viewer_id: int) -> Chunk:
     return Chunk(skeleton, unmuted_tweets, len(tweets) - len(unmuted_tweets))
 
 
-def rules(hydrated_tweets: Sequence[HydratedTweet], seen_ids: set[int]) -> list[HydratedTweet]:
+def rules(
+    hydrated_tweets: Sequence[HydratedTweet], seen_ids: set[int] | None
+) -> list[HydratedTweet]:
     """Returns the tweets that the viewer may see and does not mute, under their newest entry only.
 
-    `seen_ids` holds the ids of the page's tweets; the returned tweets are added to it.
+    `seen_ids` holds the ids of the page's tweets; the returned tweets are added to it. Without
+    it, a tweet is returned under each of its entries.
 
     A later page shows a tweet again under an older entry: if the newer entry arrived after the
     reader's earlier pages, the reader has not seen the tweet.
@@ -89,7 +92,11 @@ def rules(hydrated_tweets: Sequence[HydratedTweet], seen_ids: set[int]) -> list[
     visible_tweets = []
     now = time.time()
     for tweet in hydrated_tweets:
-        if tweet.is_visible and tweet.left_out_until <= now and tweet.tweet_id not in seen_ids:
+        if not tweet.is_visible or tweet.left_out_until > now:
+            continue
+        if seen_ids is None:
+            visible_tweets.append(tweet)
+        elif tweet.tweet_id not in seen_ids:
             seen_ids.add(tweet.tweet_id)
             visible_tweets.append(tweet)
     return visible_tweets
@@ -99,7 +106,9 @@ def present(visible_tweets: Sequence[HydratedTweet]) -> list[bytes]:
     return [tweet.json for tweet in visible_tweets]
 
 
-def fill_page(read: Callable[[int, int], Chunk], bounds: Bounds, *, limit: int) -> FeedPage:
+def fill_page(
+    read: Callable[[int, int], Chunk], bounds: Bounds, *, limit: int, shows_once: bool = True
+) -> FeedPage:
     """Repeats the steps until the page is full.
 
     `read` accepts an id, and the number of entries to read after it within the bounds.
@@ -107,7 +116,7 @@ def fill_page(read: Callable[[int, int], Chunk], bounds: Bounds, *, limit: int) 
     Unlike `common.http.filtered_pages.fill_page`, it reads ids together with their tweets.
     """
     last_id: int | None = MAX_ID if bounds.start is None else bounds.start
-    seen_ids: set[int] = set()
+    seen_ids: set[int] | None = set() if shows_once else None
     tweets: list[tuple[int, bytes]] = []
     count, read_size = 0, limit
     for _ in range(MAX_ROUNDS):

@@ -19,6 +19,7 @@ from common.live.log import (
     NOTHING_LOST,
     NOTIFICATION,
     PUBLIC,
+    REPEAT,
     RESET,
     THREADS,
     TWEET,
@@ -107,6 +108,8 @@ def present(matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
                 data, topics = _serialize_tweet(tweet, topics)
                 if data and record.event == TWEET and HOME in topics and key in side_talk:
                     data = data[:-1] + b',"side_talk":true}'
+                if data and REPEAT in record.topics:
+                    data = data[:-1] + b',"repeats":true}'
             elif record.event == NOTIFICATION:
                 data = notification_json.get(record.subject_id)
             elif record.event == UNREAD:

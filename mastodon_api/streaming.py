@@ -176,6 +176,8 @@ class _Batch:
             return "notification" if may_read and data["kind"] in MASTODON_TYPES else None
         if name == DELETED:
             return "delete"
+        if "repeats" in data:
+            return None
         return _STATUS_EVENTS[name] if name in _STATUS_EVENTS and stream.includes(data) else None
 
     def _payload(self, client: AppClient, event: str, data: bytes) -> str:

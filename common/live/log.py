@@ -30,6 +30,8 @@ NOTIFICATIONS = "notifications"
 PUBLIC = "public"
 THREADS = "public:threads"  # public replies of authors to their own tweets
 EVERYTHING = "*"  # every client, whatever it subscribes to
+# Nobody subscribes to this topic. It marks a new entry that only repeats a recent one in `HOME`.
+REPEAT = "repeat"
 # Events, as clients see them.
 TWEET = "tweet"
 EDITED = "tweet_edited"

@@ -9,7 +9,7 @@ exists. Its last element says whether there are older entries:
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import compress
 
@@ -44,6 +44,16 @@ def read(viewer_id: int) -> Timeline | None:
     return Timeline(
         entries[:max_entries], elements[-1] == COMPLETE_MARKER and len(entries) <= max_entries
     )
+
+
+def read_heads(user_ids: Collection[int], count: int) -> dict[int, Timeline]:
+    """Returns the first entries of the lists that exist, in one round trip."""
+    replies = run_all([("LRANGE", keys.timeline(id), 0, count) for id in user_ids])
+    return {
+        user_id: Timeline(_in_order(elements), elements[-1] == COMPLETE_MARKER)
+        for user_id, elements in zip(user_ids, map(reply_or_none, replies), strict=True)
+        if elements
+    }
 
 
 def _fetch(viewer_id: int) -> list[bytes] | None:

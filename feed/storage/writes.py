@@ -45,6 +45,7 @@ class Delivery:
     author_id: int | None
     entry_ids: Sequence[int]
     user_ids: Sequence[int]
+    may_have_reposts: bool = False  # then their announcement looks for `feed.repeats`
 
 
 def drop_timeline(user_id: int) -> None:

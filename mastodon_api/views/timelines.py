@@ -18,12 +18,12 @@ from tweets import operations as tweets
 
 @endpoint("GET /api/v1/timelines/home", scope="read:statuses")
 def home(call: Call) -> list[Status]:
-    return read_statuses(call, feed.read_feed)
+    return read_statuses(call, feed.read_for_app)
 
 
 @endpoint("GET /api/v1/timelines/list/<id:id>", scope="read:lists")
 def list_timeline(call: Call, id: str) -> list[Status]:
-    return read_statuses(call, feed.read_list_feed, list_id=id)
+    return read_statuses(call, feed.read_for_app, list_id=id)
 
 
 @endpoint("GET /api/v1/timelines/public", scope="read:statuses")

@@ -102,3 +102,18 @@ def test_a_hidden_repost_does_not_arrive(process, writer, follower, bob, carol, 
     deliver_all()
 
     assert client.next()["data"]["id"] == str(tweet_id)
+
+
+def test_a_repost_says_that_it_repeats_a_recent_entry(
+    process: LiveProcess, writer: Person, follower: Person, bob: User
+) -> None:
+    id = writer.post()
+    deliver_all()
+    follower.feed()
+    client = Client(process, bob)
+
+    writer.repost(id)
+    deliver_all()
+
+    assert client.next()["data"]["repeats"] is True
+    assert "entry_id" in follower.feed()["tweets"][0]

@@ -354,3 +354,25 @@ def test_the_public_stream_has_a_whole_thread_but_no_other_reply(
     deliver_all()
 
     assert socket.next() == (["public"], "delete", second)
+
+
+def test_the_user_stream_leaves_out_a_boost_that_repeats_a_recent_entry(
+    process: LiveProcess, carol: User, alices: AppClient, bobs: AppClient, carols: AppClient
+) -> None:
+    follow(bobs, carol)
+    bobs.get("timelines/home")  # builds the timeline
+    strangers_id = post(alices, "by a stranger")
+    socket = Socket(process, bobs).subscribe("user")
+    followed_id = post(carols, "by a friend")
+
+    for app, id in ((carols, followed_id), (carols, strangers_id), (bobs, strangers_id)):
+        app.post(f"statuses/{id}/reblog")
+        deliver_all()
+    post(carols, "the end")
+
+    statuses = [socket.next()[2] for _ in range(3)]
+    assert [(status["reblog"] or status)["content"] for status in statuses] == [
+        "<p>by a friend</p>",
+        "<p>by a stranger</p>",
+        "<p>the end</p>",
+    ]

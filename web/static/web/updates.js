@@ -94,7 +94,8 @@ export const handlers = {
     const { visitor } = document.body.dataset;
     const isForPage = isForTopics(to) || to.includes(`tweet:${tweet.parent_id}`);
     if (tweet.reposted_by?.username === visitor || !isForPage) return;
-    if (tweet.side_talk && topic() === "home") return;
+    const isRepeat = tweet.repeats && !tweet.parent_id; // Home may have left a reply out
+    if ((tweet.side_talk || isRepeat) && topic() === "home") return;
     const add = () => newItems.add("tweet", tweet.entry_id || tweet.id, tweet.id);
     if (tweet.author?.username !== visitor) add();
     else setTimeout(add, OWN_TWEET_DELAY_MS);
