@@ -31,6 +31,7 @@ class Profile(TypedDict, total=False):
     fields: Sequence[ProfileField]
     locked: bool
     hides_follows: bool
+    hides_from_search: bool
     bot: bool
     federates: bool
     messages_from: MessagesFrom

@@ -39,6 +39,7 @@ class HydratedTweet(NamedTuple):
     is_listed: bool  # see `People.is_listed`; if false, timelines leave the tweet out
     may_be_filtered: bool  # see `hydration.filters`
     is_hidden_repost: bool = False  # the feed and lists leave it out, but profiles show it
+    hides_from_search: bool = False  # see `People.hides_from_search`
 
 
 @dataclass(slots=True)
@@ -171,6 +172,7 @@ class PageData:
             is_listed,
             people.filters_words_of(tweet.user_id),
             reposter_id is not None and people.hides_reposts_of(reposter_id),
+            people.hides_from_search(tweet.user_id),
         )
 
     def _with_poll(self, tweet: Entry) -> bytes:

@@ -70,6 +70,7 @@ USER = (
     Field("num_followers", COUNT, 3),
     Field("num_following", COUNT, 5),
     Field("hides_follows", FLAG, False, "only the user sees its followers and whom it follows"),
+    Field("hides_from_search", FLAG, False, "only the user finds its tweets by search"),
     Field("last_tweeted_on", DAY, "2026-11-23", "in UTC; messages do not count", is_nullable=True),
     Field("created_at", TIME, "2026-11-01T08:00:00.000Z"),
 )
@@ -98,6 +99,9 @@ class AuthorSerializer(ShapeSerializer):
     shape = AUTHOR
     reply_policy = serializers.CharField(required=False, help_text=_DEFAULT_HELP)
     quote_policy = serializers.CharField(required=False, help_text=_DEFAULT_HELP)
+    hides_from_search = serializers.BooleanField(
+        required=False, help_text="only if other people's searches leave the author's tweets out"
+    )
     limited = serializers.BooleanField(
         required=False, help_text="only if moderators keep the author out of public lists"
     )
@@ -154,7 +158,8 @@ def serialize_author(user: User) -> Json:
     defaults = {
         name: policy for name in POLICY_CHOICES if (policy := getattr(user, name)) != EVERYONE
     }
-    return serialize_shape(AUTHOR, user) | defaults | ({"limited": True} if user.limited else {})
+    flags = {name: True for name in ("hides_from_search", "limited") if getattr(user, name)}
+    return serialize_shape(AUTHOR, user) | defaults | flags
 
 
 def serialize_user(user: User, *, relation: Relation | None = None) -> Json:

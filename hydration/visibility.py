@@ -17,6 +17,7 @@ from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Tweet
 
 _UNKNOWN = b"null"
 _LIMITED_SUFFIX = b',"limited":true}'  # the end of a limited author's JSON
+_SEARCH_MARK = b',"hides_from_search":true'  # a name cannot have it, because JSON escapes quotes
 NO_RELATION = Relation()
 
 
@@ -109,6 +110,10 @@ class People:
 
     def is_limited(self, user_id: int) -> bool:
         return self.json_of(user_id).endswith(_LIMITED_SUFFIX)
+
+    def hides_from_search(self, user_id: int) -> bool:
+        """Returns whether only the user may find their tweets by search."""
+        return _SEARCH_MARK in self.json_of(user_id)
 
     def may_list_reposts(self, user_id: int) -> bool:
         """Returns whether the viewer may see the user's reposts.

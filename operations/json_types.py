@@ -21,6 +21,7 @@ class UserSummary(TypedDict):
 
 
 class Author(UserSummary):
+    hides_from_search: NotRequired[bool]
     limited: NotRequired[bool]
     reply_policy: NotRequired[str]
     quote_policy: NotRequired[str]
@@ -57,6 +58,7 @@ class User(UserSummary):
     num_followers: int
     num_following: int
     hides_follows: bool
+    hides_from_search: bool
     last_tweeted_on: str | None
     created_at: str
     following: NotRequired[bool]

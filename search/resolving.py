@@ -41,7 +41,7 @@ def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = U
         plain = parse(text)
         return replace(plain, newest=True) if newest else plain
 
-    resolver = _Resolver(viewer_id, _find_user_ids(iter_terms(nodes), viewer_id), zone)
+    resolver = _Resolver(viewer_id, *_find_user_ids(iter_terms(nodes), viewer_id), zone)
     query = replace(resolver.resolve(nodes), restricted=resolver.find_restricted(nodes))
     # Without words, no tweet is more relevant than another.
     return replace(query, newest=newest or not query.has_words)
@@ -53,8 +53,8 @@ def find_unknown_operators(text: str) -> list[str]:
     return list(dict.fromkeys(term.text for term in terms if term.is_unknown_operator))
 
 
-def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> dict[str, int]:
-    """Returns the ids of the users that the terms refer to, by username.
+def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> tuple[dict[str, int], set[int]]:
+    """Returns the ids that the terms name, by username, and the others who hide from searches.
 
     Omits users whom the viewer may not see, because the result's total would otherwise count their
     tweets.
@@ -66,24 +66,26 @@ def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> dict[str, int]:
         if term.operator in _USER_OPERATORS and term.value not in viewer_alias
     ]
     if not user_terms:
-        return viewer_alias
+        return viewer_alias, set()
     try:
         users = accounts.get_users_named({term.value for term in user_terms})
     except Unavailable:
         if all(term.operator == "mentions" for term in user_terms):
-            return viewer_alias
+            return viewer_alias, set()
         raise
     people = load_people({user.id for user in users.values()}, viewer_id=viewer_id)
-    return viewer_alias | {
-        name: user.id for name, user in users.items() if people.may_see(None, author_id=user.id)
-    }
+    ids = {name: user.id for name, user in users.items() if people.may_see(None, author_id=user.id)}
+    return viewer_alias | ids, set(filter(people.hides_from_search, ids.values())) - {viewer_id}
 
 
 class _Resolver:
     """Resolves parsed terms for one viewer. It loads the bookmarks and follows at most once."""
 
-    def __init__(self, viewer_id: int, user_ids: dict[str, int], zone: tzinfo) -> None:
+    def __init__(
+        self, viewer_id: int, user_ids: dict[str, int], hiding_ids: set[int], zone: tzinfo
+    ) -> None:
         self._viewer_id, self._user_ids, self._zone = viewer_id, user_ids, zone
+        self._hiding_ids = hiding_ids
 
     def resolve(self, nodes: Sequence[Node]) -> Query:
         unique_nodes = list(dict.fromkeys(nodes))
@@ -156,7 +158,7 @@ class _Resolver:
             case "mentions", name:
                 return Filter(traits=(trait(operator, user_ids[0]),), foreign_text=name)
             case "from", _:
-                return Filter(author_ids=user_ids)
+                return Filter(author_ids=tuple(id for id in user_ids if id not in self._hiding_ids))
             case "to", _:
                 return Filter(traits=tuple(trait(operator, id) for id in user_ids))
             case _:

@@ -6,7 +6,7 @@ index and one to Redis. The last two do not perform I/O.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, tzinfo
 from typing import Any
 
@@ -48,6 +48,7 @@ class Result:
 
     hit: Hit
     json: bytes  # empty for a tweet that is deleted or hidden
+    is_withheld: bool = False  # its author hides it from other people's searches
 
 
 def search(
@@ -100,16 +101,17 @@ def _fill_page(
 ) -> tuple[list[bytes], HitPage]:
     """Returns a page of results, and the hits of the last round.
 
-    Each further round replaces hits that the viewer may not see.
+    Each further round replaces hits that the viewer may not see. The total leaves out the withheld
+    hits that the rounds have met, so a search that has only such hits looks like one without any.
     """
     results: list[bytes] = []
+    withheld_keys: set[str] = set()
     fetch_count = limit
     for _ in range(rounds):
         hit_page = skeleton(query, position, fetch_count)
-        visible_results, missing_count = (
-            rules(hydrate(hit_page.hits, viewer_id)),
-            limit - len(results),
-        )
+        all_results = hydrate(hit_page.hits, viewer_id)
+        withheld_keys.update(result.hit.key for result in all_results if result.is_withheld)
+        visible_results, missing_count = rules(all_results), limit - len(results)
         # There are more results than fit. Repeat the search with a smaller limit, because only the
         # index can compute the position after the page's last hit.
         if len(visible_results) > missing_count:
@@ -127,7 +129,7 @@ def _fill_page(
             else _MAX_HITS_PER_ROUND
         )
         fetch_count = min(fetch_count, _MAX_HITS_PER_ROUND)
-    return results, hit_page
+    return results, replace(hit_page, total=max(hit_page.total - len(withheld_keys), 0))
 
 
 def skeleton(query: Query, position: Position, limit: int) -> HitPage:
@@ -148,8 +150,13 @@ def hydrate(hits: Sequence[Hit], viewer_id: int) -> list[Result]:
     visible_tweets = [tweet for tweet in tweets if tweet.is_visible and tweet.is_listed]
     filtered_tweets = apply_filters(visible_tweets, "public", viewer_id=viewer_id)
     json_by_id = {tweet.entry_id: tweet.json for tweet in filtered_tweets}
+    withheld_ids = {tweet.entry_id for tweet in tweets if tweet.hides_from_search}
     return [
-        Result(hit, serialize_foreign(hit) if id is None else json_by_id.get(id, b""))
+        Result(
+            hit,
+            serialize_foreign(hit) if id is None else json_by_id.get(id, b""),
+            is_withheld=id in withheld_ids and hit.source["user_id"] != str(viewer_id),
+        )
         for hit, id in zip(hits, ids, strict=True)
     ]
 
@@ -169,7 +176,7 @@ def find_tweet_id(hit: Hit) -> int | None:
 
 def rules(results: Sequence[Result]) -> list[Result]:
     """Drops tweets that are deleted or whose authors are hidden. Keeps foreign documents."""
-    return [result for result in results if result.json]
+    return [result for result in results if result.json and not result.is_withheld]
 
 
 def present(results: Sequence[Result]) -> list[bytes]:
@@ -207,6 +214,7 @@ def _as_tweet(hit: Hit, people: People) -> HydratedTweet:
         follows_author=people.follows(user_id),
         is_listed=people.is_listed(user_id),
         may_be_filtered=people.filters_words_of(user_id),
+        hides_from_search=people.hides_from_search(user_id),
     )
 
 

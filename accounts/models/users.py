@@ -140,6 +140,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     unlocking = models.BooleanField(default=False, db_default=False)
     # hides the lists of followers and followed users from others; the counts remain public
     hides_follows = models.BooleanField(default=False, db_default=False)
+    # keeps the user's tweets out of other people's searches; hashtags still list them
+    hides_from_search = models.BooleanField(default=False, db_default=False)
     # the user declares that a program writes the account's tweets
     bot = models.BooleanField(default=False, db_default=False)
     # who may start a chat with this user: see `grpc_services.domain.constants.MessagesFrom`

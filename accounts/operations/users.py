@@ -36,7 +36,7 @@ def get_account(caller: SignedIn) -> Json:
     tag="users",
     scope="write",
     body=serializers.ProfileBody,
-    essential=("hides_follows", "federates", *POLICY_CHOICES),
+    essential=("hides_follows", "federates", *POLICY_CHOICES, "hides_from_search"),
     response=serializers.UserAnswer,
     returns=responses.UserResponse,
     request_example={"display_name": "Alice", "bio": "Writes."},

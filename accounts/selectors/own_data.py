@@ -45,7 +45,7 @@ from grpc_services.own_data import Source, per_row
 _FOLLOW_CHOICES = ("notifies", "shows_reposts")
 _PROFILE_FIELDS = (
     *("username", "email", *PROFILE_TEXTS),
-    *("locked", "hides_follows", "bot", "messages_from", "created_at"),
+    *("locked", "hides_follows", "hides_from_search", "bot", "messages_from", "created_at"),
     *POLICY_CHOICES,
 )
 

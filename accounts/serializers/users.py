@@ -67,6 +67,9 @@ class ProfileBody(StrictSerializer):
     hides_follows = FlagField(
         required=False, help_text="others see neither your followers nor whom you follow"
     )
+    hides_from_search = FlagField(
+        required=False, help_text="only you find your tweets by search; hashtags still list them"
+    )
     bot = FlagField(required=False, help_text="a program writes the tweets")
     federates = FlagField(
         required=False,

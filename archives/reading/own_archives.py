@@ -77,7 +77,10 @@ NOT_IMPORTED = {
     "notification_policy": "the filters for notifications",
     "accepted_senders": "accepted notification requests",
 }
-_PROFILE_FIELDS = (*PROFILE_TEXTS, "fields", "avatar", "header", "locked", "hides_follows", "bot")
+_PROFILE_FIELDS = (
+    *(*PROFILE_TEXTS, "fields", "avatar", "header"),
+    *("locked", "hides_follows", "hides_from_search", "bot"),
+)
 _MAX_URI_LENGTH = 300  # bounds the memory; a bookmark with a longer URI loses its folder
 _MAX_PINS = 100
 _MAX_FOLDER_LENGTH = 50  # characters

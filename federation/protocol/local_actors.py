@@ -43,7 +43,7 @@ def serialize_user(profile: LocalProfile, pem: str) -> Json:
         "published": f"{user.created_at.date()}T00:00:00Z",
         "manuallyApprovesFollowers": user.locked,
         "discoverable": profile.is_discoverable,
-        "indexable": profile.is_discoverable,
+        "indexable": profile.is_discoverable and not profile.user.hides_from_search,
         "attachment": [
             {"type": "PropertyValue", "name": name, "value": html.render_line(value, site)}
             for name, value in (*user.fields, *extras)

@@ -46,6 +46,7 @@ class UserStruct(_message.Message):
     RENAMED_AT_MS_FIELD_NUMBER: _builtins.int
     LEFT_AT_MS_FIELD_NUMBER: _builtins.int
     MOVED_TO_ID_FIELD_NUMBER: _builtins.int
+    HIDES_FROM_SEARCH_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     username: _builtins.str
     display_name: _builtins.str
@@ -80,6 +81,8 @@ class UserStruct(_message.Message):
     """set while the user is marked as left"""
     moved_to_id: _builtins.str
     """the account to which the user has moved, if any"""
+    hides_from_search: _builtins.bool
+    """only the user finds its tweets by search"""
     @_builtins.property
     def fields(self) -> _containers.RepeatedCompositeFieldContainer[Global___ProfileFieldStruct]: ...
     def __init__(
@@ -109,10 +112,11 @@ class UserStruct(_message.Message):
         renamed_at_ms: _builtins.int = ...,
         left_at_ms: _builtins.int = ...,
         moved_to_id: _builtins.str = ...,
+        hides_from_search: _builtins.bool = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "left_at_ms", b"left_at_ms", "limited", b"limited", "location", b"location", "locked", b"locked", "moved_to_id", b"moved_to_id", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "quote_policy", b"quote_policy", "renamed_at_ms", b"renamed_at_ms", "reply_policy", b"reply_policy", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "avatar", b"avatar", "bio", b"bio", "bot", b"bot", "created_at_ms", b"created_at_ms", "display_name", b"display_name", "fields", b"fields", "header", b"header", "hides_follows", b"hides_follows", "hides_from_search", b"hides_from_search", "id", b"id", "last_tweeted_on", b"last_tweeted_on", "left_at_ms", b"left_at_ms", "limited", b"limited", "location", b"location", "locked", b"locked", "moved_to_id", b"moved_to_id", "num_followers", b"num_followers", "num_following", b"num_following", "num_tweets", b"num_tweets", "quote_policy", b"quote_policy", "renamed_at_ms", b"renamed_at_ms", "reply_policy", b"reply_policy", "url", b"url", "username", b"username", "website", b"website"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__quote_policy: _TypeAlias = _typing.Literal["quote_policy"]  # noqa: Y015
     _WhichOneofArgType__quote_policy: _TypeAlias = _typing.Literal["_quote_policy", b"_quote_policy"]  # noqa: Y015

@@ -126,7 +126,7 @@ def serialize_account(user: User, site: str) -> Account:
         "locked": user["locked"],
         "bot": user["bot"],
         "discoverable": None,
-        "indexable": "@" not in name,
+        "indexable": "@" not in name and not user["hides_from_search"],
         "group": False,
         "created_at": user["created_at"],
         "note": html.render_paragraphs(user["bio"], site),
@@ -174,7 +174,7 @@ def serialize_own_account(
         "follow_requests_count": num_requests,
         "hide_collections": account["hide_collections"],
         "discoverable": preferences["discoverable"],
-        "indexable": True,
+        "indexable": account["indexable"],
         "attribution_domains": [],
         "quote_policy": QUOTE_POLICIES[preferences["quote_policy"]],
     }

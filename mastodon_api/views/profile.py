@@ -53,11 +53,13 @@ def update(call: Call) -> CredentialAccount:
     call.require_user()
     params = call.params
     preferences = _read_preferences(params)
+    is_indexable = params.flag("indexable")
     changes = without_none(
         display_name=params.clearable("display_name"),
         bio=params.clearable("note"),
         locked=params.flag("locked"),
         hides_follows=params.flag("hide_collections"),
+        hides_from_search=None if is_indexable is None else not is_indexable,
         bot=params.flag("bot"),
         quote_policy=params.nested("source").option("quote_policy", OUR_QUOTE_POLICIES),
         fields=_read_fields(params),
@@ -104,12 +106,6 @@ def _read_preferences(params: Params) -> Json:
     if source.text("language") and not re.fullmatch("[a-z]{2,3}", language or ""):
         raise source.error("language", "must be an ISO 639 code, such as en")
     visibility = source.option("privacy", OUR_VISIBILITIES)
-    if params.flag("indexable") is False:
-        raise params.error(
-            "indexable",
-            "the search finds every public status here; "
-            "leave this setting on, and post as unlisted to stay out of the search",
-        )
     return without_none(
         visibility=visibility,
         sensitive=source.flag("sensitive"),

@@ -167,7 +167,10 @@ def _find_by_words(call: Call, text: str) -> list[Tweet]:
         text = (
             f"from:{accounts.get_user(require_account_id(author_id))['user']['username']} ({text})"
         )
-    results = search.search(text, window.stop - window.start, window.start)["results"]
+    # An offset counts hidden hits too, so a later page would repeat results or look like the last.
+    skipped = 0 if window.stop <= MAX_LIMIT else window.start
+    results = search.search(text, window.stop - skipped, skipped)["results"]
+    results = results[window.start - skipped :]
     if any(tweet["num_likes"] is None for tweet in results):
         raise Unavailable("statuses cannot be read now: try again in a moment")
     return list(results)

@@ -45,6 +45,7 @@ def test_registration_returns_the_account_and_a_session(api: APIClient) -> None:
         "num_followers": 0,
         "num_following": 0,
         "hides_follows": False,
+        "hides_from_search": False,
         "last_tweeted_on": None,
         "created_at": body["user"]["created_at"],
         "email": "alice@example.com",

@@ -51,6 +51,7 @@ def test_find_user_returns_every_field(alice: UserRow) -> None:
         "display_name": "Alice", "bio": "Writes.", "num_tweets": 3, "num_followers": 2,
         "num_following": 1, "created_at": datetime(2026, 11, 20, tzinfo=UTC), "locked": True,
         "bot": True, "limited": True, "website": "https://example.com", "location": "Reykjavik",
+        "hides_from_search": True,
         "hides_follows": True, "last_tweeted_on": date(2026, 11, 23), "url": "https://a.example/",
         "reply_policy": "following", "quote_policy": "nobody",
         "renamed_at": datetime.now(UTC).replace(microsecond=0),

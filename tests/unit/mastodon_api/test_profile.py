@@ -58,7 +58,6 @@ def test_the_default_quote_policy_applies_to_new_statuses(alices: AppClient) -> 
 @pytest.mark.parametrize(
     ("changes", "remedy"),
     [
-        ({"indexable": False}, "post as unlisted"),
         ({"source": {"quote_policy": "friends"}}, "must be one of public"),
         ({"fields_attributes": [{"name": "", "value": "Green"}]}, "give each field a name"),
         ({"fields_attributes": {"first": {"name": "Tea"}}}, "whole numbers as its indexes"),
@@ -117,3 +116,17 @@ def test_a_picture_without_a_file_name_is_refused(alices: AppClient) -> None:
 
     assert response.status_code == 422
     assert "avatar: must be a file with a file name" in response.json()["error"]
+
+
+def test_the_private_preset_of_an_iphone_saves_all_its_values(alices: AppClient) -> None:
+    preset = {"locked": "true", "hide_collections": "true", "discoverable": "false"}
+    preset |= {"source[privacy]": "private", "indexable": "false"}
+
+    body = encode_multipart(BOUNDARY, preset)
+    alices.client.generic("PATCH", f"/api/v1/{UPDATE}", body, MULTIPART_CONTENT)
+
+    account = alices.get("accounts/verify_credentials")
+    assert (account["locked"], account["hide_collections"]) == (True, True)
+    assert (account["discoverable"], account["indexable"]) == (False, False)
+    assert (account["source"]["privacy"], account["source"]["indexable"]) == ("private", False)
+    assert alices.patch(UPDATE, indexable=True)["indexable"] is True

@@ -119,6 +119,8 @@ def privacy(request: Request) -> HttpResponse:
         if "messages_from" in request.POST:
             choices["messages_from"] = request.POST["messages_from"]
         choices["hides_follows"] = _read_switch(request, "hides_follows")
+        if (is_searchable := _read_switch(request, "searchable")) is not None:
+            choices["hides_from_search"] = not is_searchable
         choices["federates"] = _read_switch(request, "federates")
         account = accounts.update_profile(**choices)["user"]
         if (discoverable := _read_switch(request, "discoverable")) is not None:
