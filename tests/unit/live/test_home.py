@@ -111,6 +111,7 @@ def test_a_repost_says_that_it_repeats_a_recent_entry(
     deliver_all()
     follower.feed()
     client = Client(process, bob)
+    assert client.next()["event"] == "subscribed"
 
     writer.repost(id)
     deliver_all()
