@@ -32,8 +32,15 @@ def list_unscheduled(user_id: int, *, cursor: int | None, limit: int) -> Page[Dr
 def list_scheduled(
     user_id: int, *, cursor: int | None, limit: int, only_simple: bool = False
 ) -> Page[Draft]:
-    """Returns the user's scheduled drafts in the order in which they will be posted."""
+    """Returns the user's scheduled drafts in the order in which they will be posted.
+
+    `cursor` is a position, or the id of one of these drafts, by which Mastodon's apps page. The id
+    of a draft that is gone is a position in the past, so the list begins again. That skips nothing,
+    and repeats nothing if the draft was posted at its time.
+    """
     rows = Draft.objects.filter(user_id=user_id).exclude(scheduled_at=None)
+    if cursor is not None:
+        cursor = rows.filter(id=cursor).values_list("position", flat=True).first() or cursor
     if only_simple:
         rows = rows.filter(parts__1__isnull=True, recipient_ids__isnull=True)
     return _page(rows.filter(position__gt=cursor or 0).order_by("position"), limit)

@@ -49,9 +49,15 @@ def list_members(
     limit: int,
     with_suspended: bool = False,
 ) -> Page[Person]:
-    """Returns a page of the list's members, most recently added first."""
+    """Returns a page of the list's members, most recently added first.
+
+    `cursor` is a row's id, or a member's user id, by which Mastodon's apps page. A user is older
+    than their row, so the id of a removed member repeats nobody, but may skip members.
+    """
     get_list(list_id, user_id=user_id)
     rows = ListMember.objects.filter(list_id=list_id)
+    if cursor is not None:
+        cursor = rows.filter(target_id=cursor).values_list("id", flat=True).first() or cursor
     if among is not None:
         rows = rows.filter(target_id__in=among)
     return list_side(rows, "target", user_id, cursor, limit, with_suspended=with_suspended)
