@@ -88,6 +88,7 @@ class UnreadQuery(GroupedQuery):
     kinds = KindsField()
     limit = NumberField(min_value=1, max_value=1000)
     actor_id = IdField(required=False)
+    with_held = OptionField(["true", "false"], default="false")
 
 
 class NotificationQuery(serializers.Serializer[Any]):

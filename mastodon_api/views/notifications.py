@@ -146,13 +146,18 @@ def _read_grouped(call: Call) -> _Flag:
     return QUERY_TRUE if is_grouped and not call.params.text("account_id") else QUERY_FALSE
 
 
+def _read_with_held(call: Call) -> _Flag:
+    """Returns whether to include held notifications. Apps open a request by `account_id` alone."""
+    is_included = call.params.flag("include_filtered") or call.params.id("account_id")
+    return QUERY_TRUE if is_included else QUERY_FALSE
+
+
 def _read_items(call: Call, grouped: _Flag, read: Callable[..., Mapping[str, Any]]) -> list[Any]:
     kinds, actor_id = _read_kinds(call), call.params.id("account_id")
     if not kinds or actor_id == "0":
         return []
-    with_held = QUERY_TRUE if call.params.flag("include_filtered") else None
     selection: Json = {"kinds": kinds, "grouped": grouped, "actor_id": actor_id}
-    page = read_page(call, read, OTHER_PAGE_SIZES, with_held=with_held, **selection)
+    page = read_page(call, read, OTHER_PAGE_SIZES, with_held=_read_with_held(call), **selection)
     return list(page["notifications"])
 
 
@@ -161,7 +166,10 @@ def _count(call: Call, grouped: _Flag) -> Count:
     actor_id = call.params.id("account_id")
     if not kinds or actor_id == "0":
         return {"count": 0}
-    return {"count": notifications.count_unread_of_kinds(kinds, limit, grouped, actor_id)["unread"]}
+    response = notifications.count_unread_of_kinds(
+        kinds, limit, grouped, actor_id, with_held=_read_with_held(call)
+    )
+    return {"count": response["unread"]}
 
 
 def _get_item(id: str) -> json_types.Notification:

@@ -86,11 +86,17 @@ def list_group(
 
 @operation("GET", internal=True, scope="read", query=serializers.UnreadQuery)
 def count_unread_of_kinds(
-    caller: SignedIn, kinds: str, limit: int, grouped: str = "false", actor_id: str | None = None
+    caller: SignedIn,
+    kinds: str,
+    limit: int,
+    grouped: str = "false",
+    actor_id: str | None = None,
+    with_held: Literal["true", "false"] = "false",
 ) -> Json:
     """Counts the unread notifications among the newest `limit` of these kinds."""
     read_up_to = selectors.get_read_positions(caller.viewer_id).read_up_to
-    items = lists.list_items(caller.viewer_id, _select(kinds, grouped, actor_id), None, limit)
+    read = lists.list_with_held if with_held == "true" else lists.list_items
+    items = read(caller.viewer_id, _select(kinds, grouped, actor_id), None, limit)
     return {"unread": sum(item.id > read_up_to and not item.marked_read for item in items)}
 
 

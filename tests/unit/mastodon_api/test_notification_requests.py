@@ -125,3 +125,21 @@ def test_the_requests_are_whole(alices: AppClient, drain: Drain) -> None:
 
     names = [stranger.username for stranger in reversed(strangers)]
     check_both_ways(alices, REQUESTS, names, lambda item: item["account"]["acct"])
+
+
+def test_an_accounts_notifications_include_the_filtered_ones(
+    waiting: dict[str, Any], bob: User, alices: AppClient
+) -> None:
+    groups = alices.get(GROUPS, account_id=bob.id)["notification_groups"]
+
+    assert senders(alices, account_id=bob.id) == [("bob", True), ("bob", True)]
+    assert [group["type"] for group in groups] == ["mention", "favourite"]
+
+
+@pytest.mark.parametrize("path", ["notifications/unread_count", f"{GROUPS}/unread_count"])
+def test_the_counts_include_filtered_notifications_as_the_lists_do(
+    waiting: dict[str, Any], bob: User, alices: AppClient, path: str
+) -> None:
+    assert alices.get(path) == {"count": 1}
+    assert alices.get(path, account_id=bob.id) == {"count": 2}
+    assert alices.get(path, include_filtered="true") == {"count": 3}
