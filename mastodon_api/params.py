@@ -41,8 +41,15 @@ class Params:
         self._prefix = prefix
 
     def has_list(self, name: str) -> bool:
-        """Returns whether the parameter is a list of objects, or an empty list in JSON."""
-        return bool(self.nested_list(name)) or self._values.get(name) in ([], {})
+        """Returns whether the parameter is a list of objects, or an empty list.
+
+        A form sends an empty list as one empty value.
+        """
+        return bool(self.nested_list(name)) or self._values.get(name) in ([], {}, [""])
+
+    def is_null(self, name: str) -> bool:
+        """Returns whether the parameter is JSON's null, which the other methods treat as absent."""
+        return name in self._values and self._values[name] is None
 
     def clearable(self, name: str) -> str | None:
         """Returns the text even if it is empty. If the name is repeated, the last value wins."""

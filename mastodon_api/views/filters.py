@@ -139,15 +139,15 @@ def _read_group(params: Params) -> Json:
 
 
 def _read_contexts_and_duration(params: Params) -> Json:
-    """Reads where and how long a filter applies. An empty `expires_in` means no expiry."""
+    """Reads where and how long a filter applies. An empty or null `expires_in` means for ever."""
     names = params.texts("context")
     if not _CONTEXTS.keys() >= set(names):
         raise params.error("context", f"must be some of {', '.join(_CONTEXTS)}")
     contexts = [context for name, context in _CONTEXTS.items() if context and name in names]
     if names and not contexts:
         raise params.error("context", "filters do not apply on profiles here: add another place")
-    has_end = params.clearable("expires_in") is not None
+    sets_end = params.is_null("expires_in") or params.clearable("expires_in") is not None
     return without_none(
         contexts=contexts if names else None,
-        duration=params.number("expires_in") or 0 if has_end else None,
+        duration=params.number("expires_in") or 0 if sets_end else None,
     )

@@ -67,7 +67,7 @@ def read_description(params: Params) -> Json:
 
     They are validated here because an edit saves them only after it has changed the status.
     """
-    text = params.clearable("description")
+    text = "" if params.is_null("description") else params.clearable("description")
     if text and len(with_lf(text).strip()) > MAX_ALT_LENGTH:
         raise params.error("description", f"must have at most {MAX_ALT_LENGTH} characters")
     return without_none(alt=text, focus=_read_focus(params))

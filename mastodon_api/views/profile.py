@@ -102,7 +102,7 @@ def get_preferences(call: Call) -> Preferences:
 def _read_preferences(params: Params) -> Json:
     """Validates the preferences before the profile changes, so that a refusal changes nothing."""
     source = params.nested("source")
-    language = source.language("language")
+    language = "" if source.is_null("language") else source.language("language")
     if source.text("language") and not re.fullmatch("[a-z]{2,3}", language or ""):
         raise source.error("language", "must be an ISO 639 code, such as en")
     visibility = source.option("privacy", OUR_VISIBILITIES)

@@ -24,7 +24,7 @@ _READERS: dict[str, Json] = {
     "flag": {"type": "boolean"},
 }
 _NESTING_SUFFIXES = {"nested": "", "nested_list": "[]"}
-_OTHER_METHODS = ("error", "has_list")
+_OTHER_METHODS = ("error", "has_list", "is_null")
 _FILES = object()  # stands for `request.FILES`
 
 # The values that an expression may have. An unknown value is left out.
