@@ -5,7 +5,6 @@ from typing import Any, get_args
 from rest_framework import serializers
 
 from accounts.models.owned import MAX_PHRASE_LENGTH
-from accounts.serializers.relations import MAX_MUTE_SECONDS
 from common.http.serializers import (
     CountField,
     FlagField,
@@ -18,6 +17,9 @@ from common.http.serializers import (
 )
 from grpc_services.clients.filters import CONTEXTS, MAX_FILTERS, Action
 from hydration.fields import FLAG, ID, TEXT, TIME, Field, Kind, ShapeSerializer
+
+# Mastodon for Android lets users pick any date, and sends the duration as a 32-bit number.
+_MAX_DURATION_SECONDS = 2**31 - 1
 
 _CONTEXTS = Kind(
     list,
@@ -51,7 +53,7 @@ class FilterBody(StrictSerializer):
     )
     duration = CountField(
         min_value=0,
-        max_value=MAX_MUTE_SECONDS,
+        max_value=_MAX_DURATION_SECONDS,
         required=False,
         help_text="in seconds from now; 0 means for ever, as at first",
     )

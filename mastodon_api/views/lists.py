@@ -38,7 +38,7 @@ def list_lists_with(call: Call, id: str) -> list[PeopleList]:
 
 @endpoint("POST /api/v1/lists", scope="write:lists")
 def create(call: Call) -> PeopleList:
-    _refuse_exclusive(call)
+    _validate_exclusive(call)
     return _serialize_list(
         accounts.create_list(call.params.required("title"), call.idempotency_key)["list"]
     )
@@ -51,7 +51,7 @@ def get(call: Call, id: str) -> PeopleList:
 
 @endpoint("PUT /api/v1/lists/<id:id>", scope="write:lists")
 def rename(call: Call, id: str) -> PeopleList:
-    _refuse_exclusive(call)
+    _validate_exclusive(call)
     return _serialize_list(accounts.rename_list(id, call.params.text("title"))["list"])
 
 
@@ -91,9 +91,12 @@ def remove_members(call: Call, id: str) -> None:
         accounts.remove_member(id, user["id"])
 
 
-def _refuse_exclusive(call: Call) -> None:
-    if call.params.flag("exclusive"):
-        raise call.params.error("exclusive", "lists do not take users out of the home feed here")
+def _validate_exclusive(call: Call) -> None:
+    """Accepts either value, although no list is exclusive here, as the response says.
+
+    A refusal would lose the title too, and Mastodon for Android does not show that error.
+    """
+    call.params.flag("exclusive")
 
 
 def _serialize_list(people_list: Json) -> PeopleList:

@@ -39,12 +39,14 @@ def change_policy(call: Call) -> NotificationPolicy:
     call.require_user()
     if call.params.option("for_bots", _VERDICTS) not in (None, "show"):
         raise call.params.error("for_bots", "must be accept: use for_not_following instead")
+    # Mastodon for iOS spells this name with a capital letter.
+    ios_limited = call.params.option("for_Limited_accounts", _VERDICTS)
     response = notifications.change_policy(
         not_following=call.params.option("for_not_following", _VERDICTS),
         not_followers=call.params.option("for_not_followers", _VERDICTS),
         new_accounts=call.params.option("for_new_accounts", _VERDICTS),
         messages=call.params.option("for_private_mentions", _VERDICTS),
-        limited_accounts=call.params.option("for_limited_accounts", _VERDICTS),
+        limited_accounts=call.params.option("for_limited_accounts", _VERDICTS) or ios_limited,
     )
     return serialize_policy(response)
 
