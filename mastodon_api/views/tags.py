@@ -1,13 +1,13 @@
 """Followed, featured and trending hashtags."""
 
-import time
 from collections import Counter
 from collections.abc import Callable, Collection
+from contextlib import suppress
 from functools import partial
 from typing import NotRequired, TypedDict, TypeVar
 
 from accounts import operations as accounts
-from common.errors import no_such
+from common.errors import Unavailable, no_such
 from common.http.pagination import MAX_LIMIT
 from common.text.folding import fold
 from common.text.html import tag_url
@@ -21,8 +21,6 @@ from mastodon_api.paging import PageSizes, read_limit
 from tweets import operations as tweets
 
 T = TypeVar("T")
-
-_SECONDS_PER_DAY = 24 * 3600
 
 
 class TagHistory(TypedDict):
@@ -78,17 +76,9 @@ def list_followed(call: Call) -> list[Tag]:
 @endpoint("GET /api/v1/trends", scope=ANY_SCOPE)
 @endpoint("GET /api/v1/trends/tags", scope=ANY_SCOPE)
 def list_trends(call: Call) -> list[Tag]:
-    """Lists the trending hashtags. We count only authors, so `uses` repeats that number."""
     trends = tweets.list_trends()["trends"][call.params.number("offset") or 0 :]
     trends = trends[: read_limit(call, PageSizes(10, 20))]
-    tags, today = (
-        _serialize_within_scope(call, [trend["name"] for trend in trends]),
-        int(time.time()) // _SECONDS_PER_DAY * _SECONDS_PER_DAY,
-    )
-    for tag, trend in zip(tags, trends, strict=True):
-        number = str(trend["num_authors"])
-        tag["history"] = [{"day": str(today), "accounts": number, "uses": number}]
-    return tags
+    return _serialize_within_scope(call, [trend["name"] for trend in trends])
 
 
 @endpoint("GET /api/v1/featured_tags", scope="read:accounts")
@@ -118,8 +108,8 @@ def suggest_featured(call: Call) -> list[Tag]:
     recent_tweets = tweets.list_public_of_user(call.require_user(), limit=MAX_LIMIT)["tweets"]
     names = [hashtag["tag"] for tweet in recent_tweets for hashtag in tweet["entities"]["hashtags"]]
     spellings, uses = {fold(name): name for name in names}, Counter(map(fold, names))
-    tags = serialize_tags(call, [spellings[tag] for tag, _ in uses.most_common()])
-    return [tag for tag in tags if not tag["featuring"]][:MAX_FEATURED_TAGS]
+    tags = _serialize_without_history(call, [spellings[tag] for tag, _ in uses.most_common()])
+    return _add_histories([tag for tag in tags if not tag["featuring"]][:MAX_FEATURED_TAGS])
 
 
 @endpoint("POST /api/v1/featured_tags", scope="write:accounts")
@@ -135,6 +125,30 @@ def unfeature(call: Call, id: str) -> None:
 
 
 def serialize_tags(call: Call, names: Collection[str]) -> list[Tag]:
+    """Serializes up to 100 hashtags."""
+    return _add_histories(_serialize_without_history(call, names))
+
+
+def _add_histories(tags: list[Tag]) -> list[Tag]:
+    """Fills in `history`. It stays empty during an outage, so that following a hashtag works."""
+    if not tags:
+        return tags
+    with suppress(Unavailable):
+        histories = tweets.get_tag_histories([tag["id"] for tag in tags])["histories"]
+        for tag in tags:
+            tag["history"] = list(map(_serialize_day, histories[tag["id"]]))
+    return tags
+
+
+def _serialize_day(day: Json) -> TagHistory:
+    return {
+        "day": str(day["start"]),
+        "accounts": str(day["num_authors"]),
+        "uses": str(day["num_tweets"]),
+    }
+
+
+def _serialize_without_history(call: Call, names: Collection[str]) -> list[Tag]:
     tags = [
         Tag(id=fold(name), name=name, url=tag_url(name, call.site), history=[]) for name in names
     ]

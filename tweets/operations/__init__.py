@@ -38,6 +38,7 @@ from tweets.operations.home import list_beyond_feed
 from tweets.operations.linked import look_up_linked
 from tweets.operations.listings import (
     count_tag_uses,
+    get_tag_histories,
     list_bookmarks,
     list_liked,
     list_of_hashtag,

@@ -20,7 +20,7 @@ from hydration.read import load_people
 from hydration.shapes import TWEET_EXAMPLE, Json
 from operations import responses
 from operations.declaring import OptionalAuth, SignedIn, operation
-from tweets import examples, selectors, serializers, trending_tweets, trends
+from tweets import examples, selectors, serializers, tag_history, trending_tweets, trends
 from tweets.operations.shared import Cursor, lists_tweets
 from tweets.pages import Find, read_entries, read_page
 from tweets.presentation import join_json, serialize_own_page, serialize_page
@@ -165,6 +165,17 @@ def count_tag_uses(caller: OptionalAuth, user_id: str, tags: str) -> Json:
     return {
         tag: {"num_tweets": number, "used_at": format_time(created_at(id))}
         for tag, (number, id) in uses.items()
+    }
+
+
+@operation("GET", internal=True, scope="read", query=serializers.TagHistoriesQuery)
+def get_tag_histories(caller: OptionalAuth, tags: list[str]) -> Json:
+    """Returns the last seven days of each of these folded hashtags, today first."""
+    return {
+        "histories": {
+            tag: [day._asdict() | {"start": int(day.start.timestamp())} for day in days]
+            for tag, days in tag_history.read(tags).items()
+        }
     }
 
 

@@ -35,6 +35,7 @@ from tweets.serializers.listings import (
 )
 from tweets.serializers.tags import (
     FoundTagsAnswer,
+    TagHistoriesQuery,
     TagNamesAnswer,
     TagNamesQuery,
     TagsQuery,

@@ -7,8 +7,10 @@ from rest_framework import serializers
 from common.http.pagination import LimitField
 from common.http.serializers import (
     IdField,
+    ListField,
     TextField,
 )
+from grpc_services.clients.accounts import MAX_TAGS
 from tweets.serializers.listings import TagsField
 
 
@@ -48,3 +50,7 @@ class FoundTagsAnswer(TagNamesAnswer):
 class TagUsesQuery(serializers.Serializer[Any]):
     user_id = IdField()
     tags = TagsField("")
+
+
+class TagHistoriesQuery(serializers.Serializer[Any]):
+    tags = ListField(child=TextField(trim_whitespace=False), max_length=MAX_TAGS)
