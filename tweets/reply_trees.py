@@ -13,11 +13,12 @@ from common.http.pagination import format_cursor
 from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.shapes import Json
+from tweets.chat_context import add_messages
 from tweets.pages import read_entries, read_page
 from tweets.selectors import listings, reply_trees, reveal_blocked_messages
 from tweets.selectors.listings import ListedEntry
 from tweets.selectors.reply_trees import Gaps, Reply
-from tweets.selectors.threads import ThreadPosition
+from tweets.selectors.threads import MAX_ANCESTORS, ThreadPosition
 
 Sort = Literal["oldest", "newest", "top"]
 
@@ -73,37 +74,71 @@ def read_conversation(
 
 
 def read_context(tweet: ThreadPosition, *, viewer_id: int | None) -> Json:
-    """Returns the visible ancestors, and the descendants as one list, depth first.
+    """Returns the visible ancestors, and the descendants as one list.
 
-    As in `read_conversation`, a reply that the viewer may not see hides its branch. The list ends
-    early if it reaches `MAX_DESCENDANT_BYTES`.
+    The author's continuations come first, and the other replies follow depth first. As in
+    `read_conversation`, a reply that the viewer may not see hides its branch. A direct message also
+    gets the messages of its chat, and both of its lists are in the order of time.
     """
-    ancestors = reply_trees.find_ancestors_with_gaps(tweet)
+    ancestor_ids = reply_trees.find_ancestors_with_gaps(tweet).ids
     gaps = reply_trees.find_gaps(tweet)
-    replies = reply_trees.list_descendants(tweet.id, gaps, limit=MAX_DESCENDANTS)
-    top_ids = [tweet.entry_id, *ancestors.ids]
-    entries = read_entries([*top_ids, *(reply.id for reply in replies)], viewer_id)
+    top_ids = [tweet.entry_id, *ancestor_ids]
+    entries = read_entries([*top_ids, *_find_descendants(tweet, gaps)], viewer_id)
     top = [entry for entry in entries if entry.entry_id in top_ids]
     top_tweets = _serialize_with_ancestors(tweet, top, viewer_id)
-    visible_replies = _keep_visible(entries[len(top) :], viewer_id, may_hide=True)
+    replies = _keep_visible(entries[len(top) :], viewer_id, may_hide=True)
 
+    own_json = top_tweets[tweet.id]
+    ancestors = [top_tweets[id] for id in ancestor_ids if id in top_tweets]
+    descendants = _in_reading_order(tweet, replies, gaps)
+    if viewer_id and own_json.get("conversation_id"):
+        earlier, later = add_messages(
+            own_json, ancestors, descendants, viewer_id=viewer_id, max_descendants=MAX_DESCENDANTS
+        )
+        ancestors = sorted(earlier[:MAX_ANCESTORS], key=_id_of)
+        descendants = sorted(_cut_descendants(later), key=_id_of)
+    else:
+        descendants = _cut_descendants(descendants)
+    return {"ancestors": ancestors, "descendants": descendants, "is_remote": "url" in own_json}
+
+
+def _find_descendants(tweet: ThreadPosition, gaps: Gaps) -> list[int]:
+    """Returns their ids, oldest first. Other replies do not crowd out the continuations."""
+    ids = {row.id for row in reply_trees.list_descendants(tweet.id, gaps, limit=MAX_DESCENDANTS)}
+    if len(ids) == MAX_DESCENDANTS:
+        ids.update(reply_trees.find_thread_posts(tweet, gaps))
+    return sorted(ids)
+
+
+def _in_reading_order(tweet: ThreadPosition, replies: dict[int, Json], gaps: Gaps) -> list[Json]:
+    """Returns the author's continuations, and then the other replies, both depth first."""
     children: defaultdict[int, list[int]] = defaultdict(list)
-    for reply in replies:
-        if reply.id in visible_replies:
-            children[gaps.skip(reply.parent_id)].append(reply.id)
+    for id, reply in replies.items():
+        children[gaps.skip(int(reply["parent_id"] or 0))].append(id)
 
-    descendants, stack = [], children[tweet.id][::-1]
-    sizes = {entry.tweet_id: len(entry.json) for entry in entries if entry.is_visible}
+    continuations: list[Json] = []
+    others: list[Json] = []
+    stack = [(id, True) for id in reversed(children[tweet.id])]
+    while stack:
+        id, is_below_author = stack.pop()
+        is_continuation = is_below_author and int(replies[id]["user_id"]) == tweet.user_id
+        (continuations if is_continuation else others).append(replies[id])
+        stack += ((child_id, is_continuation) for child_id in reversed(children[id]))
+    return continuations + others
+
+
+def _cut_descendants(tweets: list[Json]) -> list[Json]:
+    """Ends the list at `MAX_DESCENDANTS`, or earlier if it reaches `MAX_DESCENDANT_BYTES`."""
     free_bytes = MAX_DESCENDANT_BYTES
-    while stack and free_bytes > 0:
-        descendants.append(visible_replies[id := stack.pop()])
-        free_bytes -= sizes[id]
-        stack += reversed(children[id])
-    return {
-        "ancestors": [top_tweets[id] for id in ancestors.ids if id in top_tweets],
-        "descendants": descendants,
-        "is_remote": "url" in top_tweets[tweet.id],
-    }
+    for count, tweet in enumerate(tweets):
+        if count == MAX_DESCENDANTS or free_bytes <= 0:
+            return tweets[:count]
+        free_bytes -= len(orjson.dumps(tweet))
+    return tweets
+
+
+def _id_of(tweet: Json) -> int:
+    return int(tweet["id"])
 
 
 def _serialize_with_ancestors(

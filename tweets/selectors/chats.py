@@ -49,6 +49,12 @@ def find_muted(chat_ids: Collection[int], user_id: int) -> set[int]:
     return set(mutes.values_list("chat_id", flat=True))
 
 
+def find_hidden_positions(chat_ids: Collection[int], user_id: int) -> dict[int, int]:
+    """Returns the id of each chat's newest message at the time when the user last hid it, or 0."""
+    rows = ChatMember.objects.filter(user_id=user_id, chat_id__in=chat_ids)
+    return dict(rows.values_list("chat_id", "hidden_up_to"))
+
+
 def find_members(membership: ChatMember) -> set[int]:
     """Returns the chat's members, including deleted accounts, whose `ChatMember` row is gone."""
     newest = Tweet.objects.filter(id=membership.newest_id).first()

@@ -136,7 +136,20 @@ def test_a_full_page_of_replies_can_be_read(write, read):
     assert len(orjson.dumps(thread)) > MAX_MESSAGE_BYTES
 
 
-def test_the_context_of_a_message_with_many_replies_has_the_first_ones(write, read):
+def test_the_context_of_a_long_chat_has_the_newest_messages(write, read):
+    file_in_chats(ids := sorted(write(200)))
+
+    context = read("get_context", tweet_id=str(ids[MAX_ANCESTORS]))
+
+    later_ids = [int(message["id"]) for message in context["descendants"]]
+    assert len(context["ancestors"]) == MAX_ANCESTORS
+    assert later_ids == ids[-len(later_ids) :]
+    assert len(orjson.dumps(context["descendants"])) == pytest.approx(
+        reply_trees.MAX_DESCENDANT_BYTES, rel=0.02
+    )
+
+
+def test_a_context_with_many_replies_has_the_first_ones(write, read):
     [root_id] = write(1)
     reply_ids = write(160, parent_id=root_id, root_id=root_id)
 
