@@ -181,6 +181,34 @@ def is_sensitive(tweet: TweetContent) -> bool:
     return bool(tweet["sensitive"] or tweet["content_warning"])
 
 
+def render_text(version: TweetContent, tweet: Tweet, site: str) -> str:
+    """Renders the text of a version of the tweet.
+
+    A quote begins with a link to the quoted tweet, unless its text has one. Apps that show quotes
+    hide that line by its class.
+    """
+    text = version["content"]
+    content = html.render_content(text, version["entities"], site)
+    urls = _list_quoted_urls(tweet, site)
+    # Another server's line stays in the text if its URL is not recognized as the quoted post's.
+    if not urls or any(url in text for url in urls) or ("url" in tweet and "RE: https://" in text):
+        return content
+    return html.render_labelled_link("RE", urls[0], css_class="quote-inline") + content
+
+
+def _list_quoted_urls(tweet: Tweet, site: str) -> list[str]:
+    """Returns the quoted tweet's URLs, the best first, or none if it is hidden or deleted."""
+    if not tweet["quote_of"] or tweet.get("quote_detached"):
+        return []
+    short_url = f"{site}/t/{tweet['quote_of']}"
+    if "quoted" not in tweet:  # a nested quote may be hidden, so its URL must not name the author
+        return [short_url]
+    if (quoted := tweet["quoted"]) is None:
+        return []
+    page_url = _page_url_of(quoted, site)
+    return [quoted.get("url", page_url), _uri_of(quoted, page_url), page_url, short_url]
+
+
 def serialize_poll(tweet: Tweet, viewer_id: str | None) -> Poll:
     poll = tweet["poll"]
     assert poll
@@ -212,8 +240,7 @@ def serialize_poll(tweet: Tweet, viewer_id: str | None) -> Poll:
 def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
     site, viewer_id = context.site, context.viewer_id
     id, entities, visibility = status_id(tweet["id"]), tweet["entities"], tweet["visibility"]
-    assert tweet["author"]  # callers refuse a tweet with an unknown user
-    url = f"{site}/@{tweet['author']['username']}/{tweet['id']}"
+    url = _page_url_of(tweet, site)
     is_own = tweet["user_id"] == viewer_id
     status: Status = {
         "id": id,
@@ -225,7 +252,7 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
         "spoiler_text": warning_of(tweet),
         "visibility": VISIBILITIES[visibility],
         "language": tweet["language"] or None,
-        "uri": tweet.get("uri") or (tweet_uri(tweet["id"]) if settings.FEDERATES else url),
+        "uri": _uri_of(tweet, url),
         "url": tweet.get("url", url),
         "replies_count": tweet["num_replies"],
         "reblogs_count": tweet["num_reposts"],
@@ -260,9 +287,18 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
     return status
 
 
+def _page_url_of(tweet: Tweet, site: str) -> str:
+    assert tweet["author"]  # callers refuse a tweet with an unknown user
+    return f"{site}/@{tweet['author']['username']}/{tweet['id']}"
+
+
+def _uri_of(tweet: Tweet, page_url: str) -> str:
+    return tweet.get("uri") or (tweet_uri(tweet["id"]) if settings.FEDERATES else page_url)
+
+
 def _render_content(tweet: Tweet, url: str, site: str) -> str:
     """Renders the text. A link to the tweet's page follows it for each thing that apps omit."""
-    content = html.render_content(tweet["content"], tweet["entities"], site)
+    content = render_text(tweet, tweet, site)
     if tweet["poll"] and tweet["poll"]["shows_voters"]:
         content += html.render_labelled_link("Others see your vote", url)
     # A post from another site that runs this software has the line in its text already.

@@ -5,16 +5,15 @@ from typing import TypedDict
 from django.conf import settings
 
 from common.http.pagination import MAX_LIMIT
-from common.text import html
 from federation import operations as federation
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, EmptyList
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
-from mastodon_api.entities.statuses import Status, is_sensitive
+from mastodon_api.entities.statuses import Status, is_sensitive, render_text
 from mastodon_api.ids import status_id
 from mastodon_api.paging import read_accounts
 from mastodon_api.presentation import get_tweet, serialize_tweet, serialize_tweets
-from operations.json_types import TweetVersion, warning_of
+from operations.json_types import Tweet, TweetVersion, warning_of
 from tweets import operations as tweets
 
 
@@ -81,10 +80,11 @@ def get_context(call: Call, id: str) -> Context:
 @endpoint("GET /api/v1/statuses/<status:id>/history", scope="read:statuses")
 def get_history(call: Call, id: str) -> list[StatusEdit]:
     """Returns the newest 100 versions, the oldest first."""
-    status = serialize_tweet(call, get_tweet(id))
+    tweet = get_tweet(id)
+    status = serialize_tweet(call, tweet)
     versions = tweets.get_history(id, limit=MAX_LIMIT)["versions"]
     return [
-        _serialize_version(version, status["reblog"] or status, call.site)
+        _serialize_version(version, tweet, status["reblog"] or status, call.site)
         for version in reversed(versions)
     ]
 
@@ -99,10 +99,12 @@ def list_likers(call: Call, id: str) -> list[Account]:
     return read_accounts(call, tweets.list_likes, tweet_id=id)
 
 
-def _serialize_version(version: TweetVersion, status: Status, site: str) -> StatusEdit:
+def _serialize_version(
+    version: TweetVersion, tweet: Tweet, status: Status, site: str
+) -> StatusEdit:
     options = [{"title": title} for title in version["poll_options"]]
     return {
-        "content": html.render_content(version["content"], version["entities"], site),
+        "content": render_text(version, tweet, site),
         "spoiler_text": warning_of(version),
         "sensitive": is_sensitive(version),
         "created_at": version["written_at"],

@@ -376,3 +376,14 @@ def test_the_user_stream_leaves_out_a_boost_that_repeats_a_recent_entry(
         "<p>by a stranger</p>",
         "<p>the end</p>",
     ]
+
+
+def test_a_streamed_quote_links_to_the_quoted_status(
+    process: LiveProcess, alices: AppClient, bobs: AppClient
+) -> None:
+    quoted_id = post(alices, "Snow")
+    socket = Socket(process, alices).subscribe("user:notification")
+
+    post(bobs, "look", quoted_status_id=quoted_id)
+
+    assert socket.next()[2]["status"]["content"].startswith('<p class="quote-inline">RE: <a ')
