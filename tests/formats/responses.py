@@ -1,6 +1,7 @@
 """Compares a server's responses with the responses that were recorded for an earlier format."""
 
 import json
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -16,6 +17,8 @@ _MESSAGE_COUNTS = {2: {"alice": 1}, 3: {"alice": 3, "bob": 1}}
 _POLL_SEARCH_PATH = "/search?q=kaffee"
 # In format 4, the Mastodon API's edit history showed the newest alt text in every version.
 _FIRST_DESCRIPTION = (".body[0].media_attachments[0].description", "A stork", "A crane")
+# Up to format 6, a quote's content in the Mastodon API did not begin with this line.
+_QUOTE_LINE = re.compile(r'^<p class="quote-inline">RE: <a [^>]+>[^<]+</a></p>')
 
 
 def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]:
@@ -71,5 +74,11 @@ def _compare(old: Any, new: Any, path: str = "") -> Iterator[str]:
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         for number, (old_item, new_item) in enumerate(zip(old, new, strict=True)):
             yield from _compare(old_item, new_item, f"{path}[{number}]")
-    elif old != new and (path, old, new) != _FIRST_DESCRIPTION:
+    elif old != new and not _is_correction(path, old, new):
         yield f"{path}: {old!r} became {new!r}"
+
+
+def _is_correction(path: str, old: Any, new: Any) -> bool:
+    if path.endswith(".content"):
+        return old == _QUOTE_LINE.sub("", str(new))
+    return (path, old, new) == _FIRST_DESCRIPTION
