@@ -146,9 +146,9 @@ class _Resolver:
                 group_value = "" if term.operator in _SINGLE_VALUE_OPERATORS else term.value
                 groups[term.operator, term.is_negated, group_value].append(term.value)
         for (operator, is_negated, _), values in groups.items():
-            yield replace(self._filter(operator, values), is_negated=is_negated)
+            yield replace(self._filter(operator, values, is_negated), is_negated=is_negated)
 
-    def _filter(self, operator: str, values: Sequence[str]) -> Filter:
+    def _filter(self, operator: str, values: Sequence[str], is_negated: bool) -> Filter:
         user_ids = tuple(self._user_ids[name] for name in values if name in self._user_ids)
         match operator, values[0]:
             case "in", "bookmarks":
@@ -157,6 +157,8 @@ class _Resolver:
                 return self._home
             case "mentions", name:
                 return Filter(traits=(trait(operator, user_ids[0]),), foreign_text=name)
+            case "from", _ if is_negated:
+                return Filter(author_ids=user_ids)
             case "from", _:
                 return Filter(author_ids=tuple(id for id in user_ids if id not in self._hiding_ids))
             case "to", _:

@@ -1,6 +1,9 @@
 """A member keeps their tweets out of other people's searches."""
 
+from collections.abc import Callable
+
 import pytest
+from rest_framework.test import APIClient
 
 from tests.support.visitors.third_party import app_of
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
@@ -73,3 +76,15 @@ def test_the_page_has_the_switch(alice, bob, as_alice, post, visit):  # noqa: F8
     assert 'name="searchable" checked' not in browser.get(PRIVACY).text
     pages = [visit(user).get("/explore?q=otter") for user in (alice, bob)]
     assert ["rare" in page.text for page in pages] == [True, False]
+
+
+def test_excluding_the_author_leaves_their_tweets_out_of_the_total(
+    as_alice: APIClient, as_bob: APIClient, post: Callable[..., None]
+) -> None:
+    as_alice.patch("/users/me", {"hides_from_search": True})
+    post(as_alice, "otter 1", "otter 2")
+    post(as_bob, "otter 3")
+
+    page = as_bob.get("/search", {"q": "otter -from:alice", "sort": "newest", "limit": 1}).json()
+
+    assert (page["count"], page["total"]) == (1, 1)
