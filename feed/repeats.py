@@ -46,9 +46,10 @@ def find_repeating_timelines(entry_id: int, user_ids: Collection[int]) -> set[in
         earlier_tweets.setdefault(user_id, []).append(tweet)
 
     def is_repeat(user_id: int) -> bool:
-        timeline, shown = timelines[user_id], index_shown(earlier_tweets[user_id])
-        ids, tweet_ids = [*timeline.ids, entry_id], shown | {entry_id: tweet_id}
-        return entry_id in judge(ids, tweet_ids, has_earlier=not timeline.is_complete).repeat_ids
+        timeline = timelines[user_id]
+        tweet_ids = index_shown(earlier_tweets[user_id]) | {entry_id: tweet_id}
+        verdict = judge([*timeline.ids, entry_id], tweet_ids, has_earlier=not timeline.is_complete)
+        return entry_id in verdict.repeat_ids
 
     return set(filter(is_repeat, earlier_tweets))
 
