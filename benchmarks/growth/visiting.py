@@ -48,7 +48,7 @@ from notifications.services.mailing import mail_unread
 # lowered here, so that both sites reach them.
 CAPS = {
     "tweets.trends._MAX_USES": 10,
-    "tweets.tag_history.MAX_USES": 10,
+    "tweets.tag_history.MAX_USES": 2,
     "tweets.trending_tweets._MAX_ROWS": 10,
     "tweets.trending_tweets._MAX_LOCAL_TWEETS": 10,
     "tweets.selectors.listings.MAX_RANKED_REPLIES": 100,

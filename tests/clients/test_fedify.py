@@ -109,6 +109,7 @@ def test_its_signatures_are_accepted_at_the_first_try(fedify, alice, format):
     post, get = (request for request in requests if request["url"] in (f"{alice.uri}/inbox", uri))
     assert (post["status"], get["status"]) == (202, 200)
     assert bool(post["signature_input"]) == bool(get["signature_input"]) == (format == "rfc9421")
+    fedify.receive("Create", alice)  # its key fetch would otherwise change the next test's format
 
 
 def test_it_refuses_an_activity_without_our_signature(fedify, site, alice):

@@ -17,6 +17,7 @@ _MESSAGE_COUNTS = {2: {"alice": 1}, 3: {"alice": 3, "bob": 1}}
 _POLL_SEARCH_PATH = "/search?q=kaffee"
 # In format 4, the Mastodon API's edit history showed the newest alt text in every version.
 _FIRST_DESCRIPTION = (".body[0].media_attachments[0].description", "A stork", "A crane")
+_APP_TIMELINE = re.compile(r"/api/v1/timelines/(home|list)")
 # Up to format 6, a quote's content in the Mastodon API did not begin with this line.
 _QUOTE_LINE = re.compile(r'^<p class="quote-inline">RE: <a [^>]+>[^<]+</a></p>')
 
@@ -35,8 +36,19 @@ def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]
     return [
         f"{old.name} {old.path} {loss}"
         for old in before
-        for loss in _compare(old._asdict(), _read_again(site, old, format)._asdict())
+        for loss in _compare(_by_post(old), _by_post(_read_again(site, old, format)))
     ]
+
+
+def _by_post(read: Read) -> dict[str, Any]:
+    """Returns the response. An app's home timeline or list becomes its posts, in the order of ids.
+
+    Up to format 6, a page had a post under its newest entry. It now has the earliest one.
+    """
+    if read.status != 200 or not _APP_TIMELINE.match(read.path):
+        return read._asdict()
+    posts = {post["id"]: post for status in read.body for post in [status["reblog"] or status]}
+    return read._replace(body=[posts[id] for id in sorted(posts)])._asdict()
 
 
 def _read_again(site: Site, old: Read, format: int) -> Read:
@@ -79,6 +91,8 @@ def _compare(old: Any, new: Any, path: str = "") -> Iterator[str]:
 
 
 def _is_correction(path: str, old: Any, new: Any) -> bool:
+    if path.endswith(".history"):  # up to format 6, a hashtag had at most today's numbers
+        return len(old) <= 1 and len(new) == 7
     if path.endswith(".content"):
         return old == _QUOTE_LINE.sub("", str(new))
     return (path, old, new) == _FIRST_DESCRIPTION
