@@ -228,7 +228,7 @@ class UserAdmin(LargeTableAdmin):
         name = term.removeprefix("@")
         users = queryset.with_username_prefix(name)
         if not term.startswith("@"):
-            users |= queryset.with_display_name_prefix(term) | queryset.with_words(term)
+            users |= queryset.with_shown_name_prefix(term) | queryset.with_words(term)
         for former in FormerUsername.objects.filter(hash=FormerUsername.of(name).hash):
             users |= queryset.filter(id=former.user_id or 0)
         return users, False

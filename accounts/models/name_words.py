@@ -20,6 +20,7 @@ class Names(models.Func):
 
 
 USER_NAMES = Names("username", "display_name")
+FOLDED_NAMES = Names("username", "folded_name")
 
 
 class Bytewise(models.Func):
@@ -30,6 +31,17 @@ class Bytewise(models.Func):
     def as_sqlite(self, compiler: Any, connection: Any, **context: Any) -> Any:
         """Omits the collation, because SQLite compares bytes by default."""
         return super().as_sql(compiler, connection, template="%(expressions)s", **context)
+
+
+class ShownName(models.Func):
+    """The folded display name, or else the username in lower case."""
+
+    template = "coalesce(nullif(%(expressions)s))"
+    arg_joiner = ", ''), lower("
+    output_field = models.TextField()
+
+
+SHOWN_NAME = Bytewise(ShownName("folded_name", "username"))
 
 
 class FirstWord(models.Func):

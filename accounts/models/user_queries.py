@@ -5,17 +5,20 @@ from collections.abc import Collection
 from typing import TYPE_CHECKING
 
 from django.db import connections, models
-from django.db.models import Q, Value
+from django.db.models import Q
 from django.db.models.functions import Lower
 
+from accounts.models.folded_names import list_spellings
 from accounts.models.name_words import (
+    FOLDED_NAMES,
     SEPARATORS,
-    USER_NAMES,
+    SHOWN_NAME,
     Bytewise,
     HasPrefixes,
     Words,
 )
 from accounts.usernames import MAX_LENGTH
+from common.text.folding import fold
 
 if TYPE_CHECKING:
     from accounts.models.users import User
@@ -98,29 +101,35 @@ class UserQuerySet(models.QuerySet["User"]):
             lower_username__startswith=low,
         )
 
-    def with_display_name_prefix(self, prefix: str) -> "UserQuerySet":
-        """Matches the start of the display name, ignoring case."""
-        return self.alias(lower_display_name=Bytewise(Lower("display_name"))).filter(
-            lower_display_name__gte=Lower(Value(prefix)),
-            lower_display_name__lt=Lower(Value(prefix + _LAST_CHARACTER)),
-        )
+    def with_shown_name_prefix(self, prefix: str) -> "UserQuerySet":
+        """Matches the start of the display name or else the username, ignoring case and accents."""
+        users, low = self.alias(shown_name=SHOWN_NAME), fold(prefix)
+        if not low:
+            return users.none()
+        return users.filter(shown_name__gte=low, shown_name__lt=low + _LAST_CHARACTER)
 
     def with_words(self, text: str, *, uses_index: bool = True) -> "UserQuerySet":
         """Matches if each word of `text` is a prefix of a word in the user's names.
 
-        It searches the username and the display name, ignoring case.
+        It searches the username and the display name, ignoring case and accents.
         """
-        prefixes = [word for word in re.split(_SEPARATOR_PATTERN, text) if word]
-        # A single letter matches too much of the index, and symbols are not in it.
-        if not re.search(r"[^\W_][^ ._-]", text):
-            return self.none()
-        users = self.alias(names=USER_NAMES)
-        if uses_index and connections[self.db].vendor == "postgresql":
-            users = users.filter(HasPrefixes(Words(USER_NAMES), prefixes))
-        for prefix in prefixes:
-            users = users.filter(names__iregex=f"(^|{_SEPARATOR_PATTERN}){re.escape(prefix)}")
-        return users
+        has_index = uses_index and connections[self.db].vendor == "postgresql"
+        condition = Q()
+        for spelling in list_spellings(text):
+            # A single letter matches too much of the index, and symbols are not in it.
+            if re.search(r"[^\W_][^ ._-]", spelling) and len(text) > 1:
+                condition |= _has_words(spelling, has_index=has_index)
+        return self.alias(names=FOLDED_NAMES).filter(condition) if condition else self.none()
 
     def containing(self, text: str) -> "UserQuerySet":
         """Matches anywhere in the username or display name. This cannot use an index."""
-        return self.alias(names=USER_NAMES).filter(names__iregex=re.escape(text))
+        pattern = "|".join(map(re.escape, list_spellings(text)))
+        users = self.alias(names=FOLDED_NAMES)
+        return users.filter(names__iregex=pattern) if pattern else users.none()
+
+
+def _has_words(spelling: str, *, has_index: bool) -> Q:
+    prefixes = [word for word in re.split(_SEPARATOR_PATTERN, spelling) if word]
+    patterns = [f"(^|{_SEPARATOR_PATTERN}){re.escape(prefix)}" for prefix in prefixes]
+    condition = Q(*(Q(names__iregex=pattern) for pattern in patterns))
+    return Q(HasPrefixes(Words(FOLDED_NAMES), prefixes)) & condition if has_index else condition

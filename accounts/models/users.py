@@ -13,8 +13,11 @@ from django.utils import timezone
 from django.utils.crypto import salted_hmac
 
 from accounts.auth import demo_password
+from accounts.models.folded_names import IS_OUTDATED, FoldedNameField
 from accounts.models.former_usernames import FormerUsername
 from accounts.models.name_words import (
+    FOLDED_NAMES,
+    SHOWN_NAME,
     USER_NAMES,
     Bytewise,
     FirstWord,
@@ -123,6 +126,9 @@ class User(AbstractBaseUser, PermissionsMixin):
     moved_to_id = models.BigIntegerField(null=True, blank=True)
     # free text; if it is empty, the username is shown
     display_name = models.CharField(max_length=50, blank=True)
+    # see `accounts.models.folded_names`
+    folded_name = FoldedNameField(editable=False, blank=True, default="", db_default="")
+    folded_from = FoldedNameField(editable=False, blank=True, default="", db_default="")
     bio = models.CharField(max_length=160, blank=True)
     # A remote person's whole bio, if `bio` has only its beginning. A wider `bio` would break the
     # prepared statements of running processes.
@@ -212,12 +218,16 @@ class User(AbstractBaseUser, PermissionsMixin):
                 condition=Q(handle__isnull=False),
                 name="accounts_user_handle_prefix",
             ),
-            # This index serves `UserQuerySet.with_display_name_prefix`
+            # This index serves `UserQuerySet.with_shown_name_prefix` and the page *Members*
+            models.Index(SHOWN_NAME, "id", name="accounts_user_shown_name"),
+            models.Index(fields=["id"], condition=IS_OUTDATED, name="accounts_user_unfolded"),
+            # These three serve `accounts.selectors.misspelt`
             models.Index(Bytewise(Lower("display_name")), name="accounts_user_display_name"),
-            # This index serves `accounts.selectors.misspelt`
             models.Index(Lower(FirstWord("display_name")), name="accounts_user_first_word"),
             models.Index(Lower(LastWord("display_name")), name="accounts_user_last_word"),
             # This index serves `UserQuerySet.with_words`
+            WordIndex(Words(FOLDED_NAMES), name="accounts_user_folded_words"),
+            # Only processes of 0.6.0 read this index
             WordIndex(Words(USER_NAMES), name="accounts_user_name_words"),
             # Speeds up the admin's filters, which match few rows
             models.Index(

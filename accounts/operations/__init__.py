@@ -12,7 +12,11 @@ from accounts.operations.apps import (
     remove_app,
     revoke_app_token,
 )
-from accounts.operations.directory import list_directory, list_directory_in_order
+from accounts.operations.directory import (
+    list_directory,
+    list_directory_by_name,
+    list_directory_in_order,
+)
 from accounts.operations.discovery import (
     dismiss_suggestion,
     follow_tag,

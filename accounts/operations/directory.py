@@ -4,7 +4,11 @@ from accounts.examples import user_with_relation
 from accounts.operations.shared import lists_people
 from accounts.presentation import serialize_person
 from accounts.selectors import directory
-from accounts.serializers.directory import DirectoryQuery, OrderedDirectoryQuery
+from accounts.serializers.directory import (
+    DirectoryQuery,
+    NamedDirectoryQuery,
+    OrderedDirectoryQuery,
+)
 from common.http.pagination import DEFAULT_LIMIT
 from common.site.members_only import require_members_only
 from hydration.shapes import Json
@@ -22,6 +26,16 @@ def list_directory(caller: SignedIn, cursor: str | None = None, limit: int = DEF
     """
     require_members_only()
     people, next_cursor = directory.list_by_username(caller.viewer_id, cursor=cursor, limit=limit)
+    return {"users": list(map(serialize_person, people)), "next": next_cursor}
+
+
+@operation(
+    "GET", internal=True, scope="read", query=NamedDirectoryQuery, returns=responses.UserPage
+)
+def list_directory_by_name(caller: SignedIn, limit: int, cursor: str | None = None) -> Json:
+    """Serves the page *Members*, which sorts by the names that it shows."""
+    require_members_only()
+    people, next_cursor = directory.list_by_shown_name(caller.viewer_id, cursor=cursor, limit=limit)
     return {"users": list(map(serialize_person, people)), "next": next_cursor}
 
 

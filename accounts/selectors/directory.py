@@ -6,7 +6,9 @@ from django.db.models import Exists, F, OuterRef, QuerySet
 from django.db.models.functions import Lower
 
 from accounts.models import Preferences, User
+from accounts.models.name_words import SHOWN_NAME
 from accounts.selectors.people import Person, get_people, without_blocked
+from common.ids import parse_id
 
 ORDERS = {"active": (F("last_tweeted_on").desc(nulls_last=True), "-id"), "new": ("-id",)}
 
@@ -21,6 +23,20 @@ def list_by_username(
     rows = list(users.order_by("name").values_list("id", "name")[: limit + 1])
     next_cursor = rows[limit - 1][1] if len(rows) > limit else None
     return _load([id for id, _ in rows[:limit]], viewer_id), next_cursor
+
+
+def list_by_shown_name(
+    viewer_id: int, *, cursor: str | None, limit: int
+) -> tuple[list[Person], str | None]:
+    """Returns a page, and the next page's cursor, which is a folded name, a slash and an id."""
+    users = _select_listed(viewer_id).annotate(name=SHOWN_NAME)
+    if cursor:
+        name, slash, id = cursor.rpartition("/")
+        name = name if slash else cursor  # a page of 0.6.0 sends a username
+        users = users.filter(name__gte=name).exclude(name=name, id__lte=parse_id(id) or 0)
+    rows = list(users.order_by("name", "id").values_list("name", "id")[: limit + 1])
+    next_cursor = "{}/{}".format(*rows[limit - 1]) if len(rows) > limit else None
+    return _load([id for _, id in rows[:limit]], viewer_id), next_cursor
 
 
 def list_in_order(viewer_id: int, *, order: str, offset: int, limit: int) -> list[Person]:

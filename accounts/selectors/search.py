@@ -22,13 +22,15 @@ _EXTRA_CANDIDATES = 10
 def find_people(
     text: str, *, viewer_id: int, limit: int, only_followed: bool = False
 ) -> list[Person]:
-    """Finds users with a name, or a word of it, that begins with the text, ignoring case.
+    """Finds users with a name, or a word of it, that begins with the text.
 
-    Followed users come first, then an exact username, then the users with the most followers. Next
-    come followed users who have the text inside a word. This takes nine queries. If there are fewer
-    than `limit` results, five more queries add names that differ by one letter. Users who block the
-    viewer or are blocked are left out. Remote people are found by the start of their handle, and
-    come after the local users of the same rank.
+    It ignores case and accents. Followed users come first, then an exact username, then names with
+    the text's own spelling, then the users with the most followers. Next come followed users who
+    have the text inside a word.
+
+    This takes nine queries. If there are fewer than `limit` results, five more queries add names
+    that differ by one letter. Users who block the viewer or are blocked are left out. Remote people
+    are found by the start of their handle, and come after the local users of the same rank.
     """
     text = text.removeprefix("@")
     if (
@@ -39,13 +41,14 @@ def find_people(
     ):
         person = get_people([user.id], viewer_id=viewer_id).get(user.id)
         return [person] if person and _may_find(person, text) else []
-    ranks: dict[int, tuple[bool, bool, bool, int]] = {}
+    ranks: dict[int, tuple[bool, bool, bool, bool, int]] = {}
     for is_followed, matches in _select_candidates(text, viewer_id):
         if is_followed or not only_followed:
-            rows = matches.values_list("id", "username", "handle", "num_followers")
-            for id, username, handle, num_followers in rows:
+            rows = matches.values_list("id", "username", "display_name", "handle", "num_followers")
+            for id, username, display_name, handle, num_followers in rows:
                 is_exact = username.lower() == text.lower()
-                rank = (not is_followed, not is_exact, bool(handle), -num_followers)
+                is_respelt = not _has_spelling(f"{handle or username} {display_name}", text)
+                rank = (not is_followed, not is_exact, bool(handle), is_respelt, -num_followers)
                 ranks[id] = min(rank, ranks.get(id, rank))
     best_ids = sorted(ranks, key=lambda id: (ranks[id], id))[: limit + _EXTRA_CANDIDATES]
     followed = User.objects.active().local().filter(id__in=_select_followed_ids(viewer_id))
@@ -59,13 +62,17 @@ def find_people(
     return results[:limit]
 
 
+def _has_spelling(names: str, text: str) -> bool:
+    return all(word in names.lower() for word in text.lower().split())
+
+
 def _select_candidates(text: str, viewer_id: int) -> Iterator[tuple[bool, QuerySet[User]]]:
     """Yields limited queries, each with whether it selects only followed users."""
     active = User.objects.active().local()
     by_username = active.with_username_prefix(text)
-    by_display_name = active.with_display_name_prefix(text)
+    by_display_name = active.with_shown_name_prefix(text)
     yield False, by_username.order_by("lower_username")[:_MAX_CANDIDATES]
-    yield False, by_display_name.order_by("lower_display_name")[:_MAX_CANDIDATES]
+    yield False, by_display_name.order_by("shown_name")[:_MAX_CANDIDATES]
     yield False, active.with_words(text)[:_MAX_CANDIDATES]
 
     # The query for followed users avoids the word index. With it, PostgreSQL would find all

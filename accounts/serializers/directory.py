@@ -24,6 +24,13 @@ class DirectoryQuery(serializers.Serializer[Any]):
     )
 
 
+class NamedDirectoryQuery(serializers.Serializer[Any]):
+    limit = LimitField()
+    cursor = serializers.CharField(
+        required=False, allow_blank=True, trim_whitespace=False, max_length=500
+    )
+
+
 class OrderedDirectoryQuery(serializers.Serializer[Any]):
     order = OptionField(list(ORDERS))
     offset = NumberField(min_value=0, max_value=MAX_OFFSET)

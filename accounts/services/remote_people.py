@@ -13,6 +13,7 @@ from accounts.models import (
     Note,
     User,
 )
+from accounts.models.folded_names import fold_name
 from accounts.models.user_queries import REMOTE_PREFIX
 from accounts.profiles import dump_fields
 from accounts.services.relations.blocks import begin_block, end_block
@@ -43,6 +44,7 @@ def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
             _update(former_owner, {"handle": make_placeholder(former_owner.id, former_owner.url)})
             save_domains(former_owner)
         columns = profile._asdict() | {"handle": handle, "fields": dump_fields(profile.fields)}
+        columns |= fold_name(profile.display_name)
         bio = cut(profile.bio, MAX_BIO_LENGTH)
         _update(user, columns | {"bio": bio, "long_bio": "" if bio == profile.bio else profile.bio})
         save_domains(user)

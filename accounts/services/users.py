@@ -19,6 +19,7 @@ from accounts.models import (
     QueuedMail,
     User,
 )
+from accounts.models.folded_names import fold_name
 from accounts.profiles import Profile, check_profile, dump_fields, is_unchanged
 from accounts.services.admission import withdraw_invitations
 from accounts.services.auth.revocations import revoke
@@ -71,6 +72,8 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
             if not is_unchanged(getattr(user, name), inputs[name])
         }
         check_profile(**cast(Profile, new_values))
+        if "display_name" in changed_names:
+            columns |= fold_name(columns["display_name"])
         if "bio" in new_values:
             columns["long_bio"] = ""
         if "locked" in changed_names:

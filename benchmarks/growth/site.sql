@@ -225,6 +225,8 @@ INSERT INTO accounts_announcementread (user_id, announcement_id) SELECT uid(n), 
 INSERT INTO accounts_user (id, username, email, display_name, password, created_at, session_epoch, two_factor)
 SELECT uid(n), name, name || '@example.com', name, '$PASSWORD', at(uid(n)), 1, true
 FROM (VALUES (0, 'guarded'), (-1, 'halfway')) people (n, name);
+-- The names have only ASCII letters.
+UPDATE accounts_user SET folded_name = lower(display_name), folded_from = display_name;
 CREATE TEMP TABLE enrolled AS SELECT id, session_epoch FROM accounts_user WHERE two_factor;
 INSERT INTO otp_totp_totpdevice (user_id, name, confirmed, key, step, t0, digits, tolerance, drift, last_t,
   throttling_failure_count)

@@ -11,7 +11,7 @@ from web.visitors import Request
 
 @signed_in
 def members(request: Request) -> HttpResponse:
-    listing = accounts.list_directory(cursor=request.GET.get("cursor"), limit=MAX_LIMIT)
+    listing = accounts.list_directory_by_name(cursor=request.GET.get("cursor"), limit=MAX_LIMIT)
     return render_list(
         request,
         "people.html",

@@ -65,7 +65,7 @@ def test_search_finds_an_all_digit_username(staff: Client, alice: User) -> None:
     assert len(rows(staff, FOLLOWS, q="2024")) == 1
 
 
-@pytest.mark.parametrize("term", ["lice", "alice@", "9", "%", "_", "ali\x00", "ä", "alicf"])
+@pytest.mark.parametrize("term", ["lice", "alice@", "9", "%", "_", "ali\x00", "ж", "alicf"])
 def test_search_finds_nothing_by_other_parts_of_a_user(
     staff: Client, alice: User, term: str
 ) -> None:
