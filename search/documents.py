@@ -155,7 +155,10 @@ def compare(document: Document, source: dict[str, Any] | None) -> str | None:
         return MISSING
     if "deleted_at" in source:
         return TOMBSTONED
-    if source | {"hidden": None} != TweetDocument.prepare(document) | {"hidden": None}:
+    ignored: dict[str, None] = {"hidden": None}
+    if source.get("analysis") in range(analysis.VERSION):  # the worker replaces earlier tokens
+        ignored |= {"words": None, "analysis": None}
+    if source | ignored != TweetDocument.prepare(document) | ignored:
         return STALE
     if source.get("hidden") != document.hidden:
         return HIDDEN if source.get("hidden") else UNHIDDEN

@@ -146,7 +146,8 @@ class Index(Protocol):
     def differences(self, expected: Iterable[Document]) -> dict[int, str]:
         """Compares the documents with the index: `MISSING`, `STALE` and so on, by id.
 
-        Documents that are equal are left out. It sees all writes, even before a refresh.
+        Documents that are equal are left out. It sees all writes, even before a refresh. Tokens of
+        an earlier `analysis.VERSION` are no difference, because the worker replaces them.
         """
 
     def find_indexed(self, ids: Collection[int]) -> set[int]:

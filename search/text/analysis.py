@@ -22,7 +22,7 @@ from search.text import segmentation, spellings
 
 # Increase this whenever tokenization changes. `search.indexing.outdated` then writes all documents
 # again.
-VERSION = 3
+VERSION = 4
 # Separates a tweet's texts. Queries never contain this token, so a phrase cannot span two texts.
 _TEXT_SEPARATOR = " | "
 

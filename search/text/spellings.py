@@ -2,7 +2,9 @@
 
 A query also searches for the alternative spelling of each word. It cannot guess where a joined word
 might have a hyphen, because "therapist" would then find "the rapist". Instead, the index stores the
-joined forms of a tweet's hyphenated words.
+joined forms of a tweet's hyphenated words. For the same reason, it stores "koeln" for "Köln": a
+query cannot tell the "oe" of "Koeln" from that of "poet". It also stores a name without its Turkish
+suffix.
 """
 
 import re
@@ -25,6 +27,13 @@ _MAX_LENGTH = 60
 _INNER_APOSTROPHE_PATTERN = re.compile(
     r"(?<!\b[cdjlmnst])(?<!qu)'(?!(?:s|t|m|d|re|ve|ll)\b)",
 )
+# Turkish puts an apostrophe between a name and its suffix: "Ankara'ya". Only a few suffixes begin
+# with a vowel. They are listed, so that the Italian "dell'arte" is not indexed as "dell".
+_TURKISH_SUFFIX_PATTERN = re.compile(
+    "(?<=[0-9a-z][a-z])(?<!qu)'(?!ll$)(?:[cdlnsty][a-z]+|[aeiu]|[iu][mnz](?:[aeiu]z?|d[ae]n?|ki)?)$"
+)
+_UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue"})
+_UMLAUT_PATTERN = re.compile("[äöüÄÖÜ]")
 # "iPhone4" is also indexed as "iphone". The numbers in usernames and URLs are not model numbers.
 _MODEL_NAME_PATTERN = re.compile(r"(?<![\w@/])([a-z]{4,40})[0-9]{1,2}[a-z]?\b")
 _LETTER_AND_DIGIT_PATTERN = re.compile("[a-z][0-9]")  # a fast pre-check for the pattern above
@@ -38,7 +47,8 @@ _CONTRACTION_SPELLINGS = CONTRACTIONS | {
 
 def find_in_text(text: str) -> list[str]:
     """Returns the alternative spellings to index for a text. Most texts do not have any."""
-    text = fold(text)
+    spelt_out_words = _find_spelt_out_words(text)
+    text = " ".join([fold(text), *spelt_out_words])
     spellings = _MODEL_NAME_PATTERN.findall(text) if _LETTER_AND_DIGIT_PATTERN.search(text) else []
     if "-" in text or "'" in text or _YOURE in text or not text.isascii():
         for word in _WORD_PATTERN.findall(text):
@@ -46,7 +56,9 @@ def find_in_text(text: str) -> list[str]:
                 spellings.append(CONTRACTIONS[word])
             elif not word.isalnum():
                 spellings += _join(word)
-    return spellings
+                if suffix := _TURKISH_SUFFIX_PATTERN.search(word):
+                    spellings.append(word[: suffix.start()])
+    return spellings + spelt_out_words
 
 
 def find_for_word(word: str) -> str:
@@ -55,6 +67,20 @@ def find_for_word(word: str) -> str:
     if word in _CONTRACTION_SPELLINGS:
         return _CONTRACTION_SPELLINGS[word]
     return next(_join(word), "") if _WORD_PATTERN.fullmatch(word) else ""
+
+
+def spell_out_umlauts(text: str) -> str:
+    """Returns the text in lower case, with "ae", "oe" and "ue" for its umlauts."""
+    return text.lower().translate(_UMLAUTS)
+
+
+def _find_spelt_out_words(text: str) -> list[str]:
+    """Returns the words that have umlauts, spelt out and folded."""
+    if not _UMLAUT_PATTERN.search(text):
+        return []
+    words = set(_WORD_PATTERN.findall(fold(text)))
+    spelt_out_words = _WORD_PATTERN.findall(fold(spell_out_umlauts(text)))
+    return [word for word in spelt_out_words if word not in words]
 
 
 def _join(word: str) -> Iterator[str]:

@@ -10,7 +10,8 @@ import re
 from collections.abc import Iterator
 from functools import lru_cache
 
-from search.text import analysis
+from common.text.folding import fold
+from search.text import analysis, spellings
 
 # The endings of Russian nouns and adjectives.
 _RUSSIAN_ENDINGS = (
@@ -18,6 +19,14 @@ _RUSSIAN_ENDINGS = (
     "|ый|ий|ая|яя|ое|ее|ые|ие|ого|его|ому|ему|ым|им|ую|юю|ых|их|ыми|ими|ия|ии|ию|ией|ием"
 )
 _RUSSIAN_WORD_PATTERN = re.compile(f"([а-яё]{{3,}}?)(?:{_RUSSIAN_ENDINGS})")
+
+# The Arabic article: alone, and joined with the words for "and", "in" and "for".
+_ARABIC_ARTICLES = ("ال", "وال", "بال", "لل", "وبال", "ولل")
+# Those three words without the article, and the letters that a word needs to take them. A shorter
+# word often becomes another word: عيد (feast) is not part of بعيد (far).
+_MIN_LENGTH_BY_ARABIC_PREFIX = {"و": 3, "ب": 4, "ل": 4}
+# This pattern matches folded text. الله (God) keeps its article, because له means "for him".
+_ARABIC_WORD_PATTERN = re.compile(f"(?:(?:{'|'.join(_ARABIC_ARTICLES)})(?!له$))?([ء-ي]{{2,}})")
 
 # Patterns and their replacements.
 _RULES = (
@@ -36,7 +45,6 @@ _RULES = (
     (r"eau$", "eaux"),
     (r"eaux$", "eau"),
 )
-_UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue"})
 
 
 @lru_cache(maxsize=2_000)
@@ -50,6 +58,22 @@ def other_tokens(word: str) -> tuple[str, ...]:
 def _forms(word: str) -> Iterator[str]:
     if russian := _RUSSIAN_WORD_PATTERN.fullmatch(word):
         yield from (russian[1] + ending for ending in _RUSSIAN_ENDINGS.split("|"))
+    elif arabic := _ARABIC_WORD_PATTERN.fullmatch(fold(word)):
+        # The whole word counts too, because some words only seem to begin with the article.
+        for base in {arabic[0], arabic[1]}:
+            yield from _arabic_forms(base)
     else:
-        yield word.translate(_UMLAUTS)
-        yield from (re.sub(pattern, replacement, word) for pattern, replacement in _RULES)
+        forms = {word, *(re.sub(pattern, replacement, word) for pattern, replacement in _RULES)}
+        yield from forms
+        # The index has a word with umlauts in both spellings. Each form must match both, or it
+        # would score half as much as the word itself.
+        yield from map(spellings.spell_out_umlauts, forms)
+
+
+def _arabic_forms(word: str) -> Iterator[str]:
+    yield word
+    for article in _ARABIC_ARTICLES:
+        yield (article + word).replace("للل", "لل")  # Arabic writes only two of these in a row
+    for prefix, min_length in _MIN_LENGTH_BY_ARABIC_PREFIX.items():
+        if len(word) >= min_length:
+            yield prefix + word

@@ -158,12 +158,17 @@ def read_traits(connection: sqlite3.Connection, id: int) -> Traits:
 
 def read_other_texts(connection: sqlite3.Connection, id: int) -> OtherTexts:
     """Returns the entry's other texts, or None if an earlier release wrote it."""
+    version, other_texts = _read_texts(connection, id)
+    return other_texts if version == analysis.VERSION else None
+
+
+def _read_texts(connection: sqlite3.Connection, id: int) -> tuple[int | None, OtherTexts]:
+    """Returns the `analysis.VERSION` that wrote the entry, and its other texts."""
     row = connection.execute(
-        "SELECT other_texts FROM texts JOIN entries USING (id, version)"
-        " WHERE id = ? AND analysis = ?",
-        (id, analysis.VERSION),
+        "SELECT analysis, other_texts FROM texts JOIN entries USING (id, version) WHERE id = ?",
+        (id,),
     ).fetchone()
-    return tuple(orjson.loads(row[0])) if row else None
+    return (row[0], tuple(orjson.loads(row[1]))) if row else (None, None)
 
 
 def compare(connection: sqlite3.Connection, rows: Rows) -> str | None:
@@ -177,16 +182,17 @@ def compare(connection: sqlite3.Connection, rows: Rows) -> str | None:
         return TOMBSTONED
     if bool(stored_row.hidden) != row.hidden:
         return HIDDEN if stored_row.hidden else UNHIDDEN
-    if (
-        read_traits(connection, row.id) != traits
-        or read_other_texts(connection, row.id) != other_texts
-    ):
+    version, stored_texts = _read_texts(connection, row.id)
+    is_same = stored_row._replace(version=row.version, hidden=row.hidden) == row
+    if not is_same or read_traits(connection, row.id) != traits or stored_texts != other_texts:
         return STALE
+    if version is not None and version != analysis.VERSION:
+        # The worker replaces earlier tokens, but not those that a rollback leaves behind.
+        return None if version < analysis.VERSION else STALE
     indexed_words = connection.execute(
         "SELECT content, hashtags FROM words WHERE rowid = ?", (row.id,)
     ).fetchone()
-    is_same = stored_row._replace(version=row.version, hidden=row.hidden) == row
-    return None if is_same and indexed_words == words else STALE
+    return None if indexed_words == words else STALE
 
 
 def put(connection: sqlite3.Connection, tables: Tables, rows: Iterable[Rows]) -> None:

@@ -18,16 +18,17 @@ from media.services import changes
 from search import handlers
 from search.backends.sqlite import SqliteIndex
 from search.backends.sqlite.tables import CURRENT_TABLES
-from search.index import index
+from search.index import STALE, index
 from search.indexing import audit
 from search.indexing.outdated import rewrite_outdated
-from search.text import analysis
+from search.text import analysis, spellings
 from tests.support.factories import TweetFactory
 from tests.support.features.moderation import CaseAdminClient, make_moderator
 from tests.support.features.search import document
 from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
 from tweets.events import tweet_created
+from tweets.models import Tweet
 from tweets.services.backfill import backfill_tweets
 from tweets.services.link_previews import remove_previews, store_previews
 
@@ -136,6 +137,44 @@ def test_documents_of_earlier_versions_get_the_titles_of_previews(
     rewrite_outdated()
 
     assert count("otters") == 1
+
+
+@pytest.fixture
+def earlier_tweet(count: Count, alice: User, monkeypatch: pytest.MonkeyPatch) -> Tweet:
+    """Returns a tweet that 0.6.0 has indexed, without the spelling "koeln"."""
+    tweet = TweetFactory.create(user_id=alice.id, content="Köln", content_warning="Karneval")
+    count("köln")
+    index().clear()
+    with monkeypatch.context() as earlier:
+        earlier.setattr(analysis, "VERSION", 3)
+        earlier.setattr(spellings, "find_in_text", lambda text: [])
+        earlier.setattr(CURRENT_TABLES, "write_texts", "REPLACE INTO texts VALUES (?, ?, 3, ?)")
+        handlers.add([tweet_created(tweet, ())])
+    return tweet
+
+
+def test_documents_of_earlier_versions_get_new_spellings(
+    count: Count, earlier_tweet: Tweet
+) -> None:
+    assert (count("köln"), count("koeln")) == (1, 0)
+    assert list(index().iter_outdated_ids()) == [earlier_tweet.id]
+
+    rewrite_outdated()
+
+    assert (count("koeln karneval"), audit.recheck([earlier_tweet.id])) == (1, {})
+
+
+def test_the_audit_accepts_the_tokens_of_earlier_versions(earlier_tweet: Tweet) -> None:
+    assert audit.recheck([earlier_tweet.id]) == {}
+
+
+@pytest.mark.parametrize("field", ["content", "content_warning"])
+def test_the_audit_finds_a_wrong_text_of_an_earlier_version(
+    earlier_tweet: Tweet, field: str
+) -> None:
+    Tweet.objects.filter(id=earlier_tweet.id).update(**{field: "Bonn"})
+
+    assert audit.recheck([earlier_tweet.id]) == {earlier_tweet.id: STALE}
 
 
 def test_documents_and_events_of_earlier_versions_get_other_texts(
