@@ -54,6 +54,8 @@ DECIDED_COOKIE = "sharing_decided"
 LOGGED_OUT_COOKIE = "logged_out"
 # It holds the default limits on replies and quotes.
 LIMITS_COOKIE = "limits"
+# It holds the language of the last tweet. See `web.forms.languages`.
+TWEET_LANGUAGE_COOKIE = "language"
 _ROLE_BY_COOKIE = {
     "moderator": "moderator",
     "administrator": "administrator",
@@ -141,7 +143,14 @@ def sign_in(request: HttpRequest, response: HttpResponse, login: SessionResponse
 
 def forget_account(response: HttpResponse) -> None:
     """Deletes the cookies that would tell the browser's next user about the account."""
-    for name in (*_ROLE_BY_COOKIE, "chats", "chats_asked", "locked", LIMITS_COOKIE):
+    for name in (
+        *_ROLE_BY_COOKIE,
+        "chats",
+        "chats_asked",
+        "locked",
+        LIMITS_COOKIE,
+        TWEET_LANGUAGE_COOKIE,
+    ):
         response.delete_cookie(name)
     if settings.FEDERATES:
         response.delete_cookie(DECIDED_COOKIE)

@@ -8,9 +8,8 @@ from django.http import HttpRequest, HttpResponse
 from django.utils.html import format_html_join
 from django.utils.safestring import SafeString
 
-from web.visitors import COOKIE_LIFETIME
+from web.visitors import COOKIE_LIFETIME, TWEET_LANGUAGE_COOKIE
 
-_COOKIE = "language"
 # Django's languages without their regional variants, plus major languages that Django lacks.
 _UNSORTED_NAMES = {code: name for code, name in LANGUAGES if "-" not in code} | {
     "am": "Amharic",
@@ -29,7 +28,11 @@ def choose(request: HttpRequest, form_value: str | None) -> str:
 
     The form's value takes precedence over the cookie, and the cookie over `Accept-Language`.
     """
-    code = request.COOKIES.get(_COOKIE, of_browser(request)) if form_value is None else form_value
+    code = (
+        request.COOKIES.get(TWEET_LANGUAGE_COOKIE, of_browser(request))
+        if form_value is None
+        else form_value
+    )
     return code if code in _NAMES else ""
 
 
@@ -40,7 +43,9 @@ def of_browser(request: HttpRequest) -> str:
 
 
 def remember(response: HttpResponse, code: str) -> None:
-    response.set_cookie(_COOKIE, code, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
+    response.set_cookie(
+        TWEET_LANGUAGE_COOKIE, code, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax"
+    )
 
 
 @lru_cache(256)

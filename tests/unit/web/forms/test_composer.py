@@ -7,7 +7,7 @@ from django.test import Client
 
 from accounts.models import User
 from accounts.services import block
-from tests.support.factories import UserFactory
+from tests.support.factories import PASSWORD, UserFactory
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 from tweets.services import post_tweet
@@ -61,6 +61,7 @@ def test_a_reply_takes_over_the_warning(alice: User, bob: User, visit: Visit) ->
 
 def test_the_language_is_remembered_and_survives_an_edit(alice: User, visit: Visit) -> None:
     client = visit(alice)
+    del client.cookies["language"]  # unlike a browser, the test client keeps a deleted cookie
     assert chosen(client, accept_language="de-AT,en;q=0.5")[1] == ("de", "German")
 
     address = client.post("/compose", {"content": "雪", "language": "ja"})["Location"]
@@ -124,3 +125,17 @@ def test_emoji_are_found_by_name(alice: User, visit: Visit, typed: str, first: l
 @pytest.mark.parametrize("typed", [":", ":humbs", ":<b>"])
 def test_other_words_find_no_emoji(alice: User, visit: Visit, typed: str) -> None:
     assert visit(alice).get("/complete", {"text": typed}).text.strip() == ""
+
+
+def test_the_next_member_does_not_inherit_the_language(
+    alice: User, bob: User, visit: Visit
+) -> None:
+    client = visit(alice)
+    client.post("/compose", {"content": "Guten Tag", "language": "de"})
+
+    client.post("/logout")
+    assert not client.cookies["language"].value
+
+    client.cookies["language"] = "de"  # as after a session that expired
+    client.post("/login", {"email": bob.email, "password": PASSWORD})
+    assert not client.cookies["language"].value
