@@ -26,6 +26,7 @@ from accounts import permissions, selectors, services
 from accounts.auth import attempts
 from accounts.models import FACTOR_METHODS, Login, Method, User
 from accounts.serializers.sessions import MAX_CODE_LENGTH
+from common.email_domains import with_ascii_domain
 from common.errors import OUTAGES, ServiceError, TooMany, Unauthenticated
 from common.http.authentication import read_token
 from common.http.throttling import client_address
@@ -75,6 +76,7 @@ class SignInForm(AdminAuthenticationForm):
         assert self.request
         if self.errors:  # otherwise an empty password would count as a successful attempt
             return self.cleaned_data
+        self.cleaned_data["username"] = with_ascii_domain(self.cleaned_data["username"])
         account = f"admin {self.cleaned_data['username']}"
         try:
             with attempts.limit_attempts(account=account, ip_address=client_address(self.request)):

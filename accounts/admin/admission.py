@@ -19,6 +19,7 @@ from accounts.models import Application, Invitation, RefusedDomain, User
 from accounts.selectors.invitations import is_unauthorized
 from accounts.selectors.waiting import APPROVE_PERMISSION
 from common.admin import DateTimePickerField, LargeTableAdmin
+from common.email_domains import to_ascii_domain
 from common.errors import ServiceError
 
 
@@ -157,7 +158,8 @@ class DomainField(forms.CharField):
     """Accepts a domain, or extracts it from a pasted e-mail address."""
 
     def to_python(self, value: Any) -> str:
-        return (super().to_python(value) or "").rpartition("@")[2].strip(".").lower()
+        domain = (super().to_python(value) or "").rpartition("@")[2]
+        return to_ascii_domain(domain.strip(".")).lower()
 
 
 @admin.register(RefusedDomain)

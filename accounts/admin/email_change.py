@@ -13,14 +13,17 @@ from accounts.services import emails
 
 
 class EmailForm(ReasonForm):
+    # With `type="email"`, browsers refuse an international domain or convert it in their own way.
     email = forms.EmailField(
-        label="New address", max_length=254, widget=forms.EmailInput({"size": 30})
+        label="New address",
+        max_length=254,
+        widget=forms.TextInput({"size": 30, "inputmode": "email", "autocapitalize": "none"}),
     )
     field_order = ("email", "reason")
 
     def clean_email(self) -> str:
         try:
-            return EmailField().to_internal_value(self.cleaned_data["email"])
+            return str(EmailField(max_length=254).run_validation(self.cleaned_data["email"]))
         except ValidationError:
             raise forms.ValidationError("This is not an e-mail address.") from None
 

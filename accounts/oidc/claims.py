@@ -9,6 +9,8 @@ from django.conf import settings
 
 from accounts.oidc.provider import read_list
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
+from common.email_domains import with_ascii_domain
+from common.text.folding import fold
 
 _MAX_TEXT_LENGTH = 254
 
@@ -31,7 +33,7 @@ class Claims(NamedTuple):
 
 
 def read_claims(fields: Mapping[str, Any]) -> Claims:
-    email = _read_text(fields, "email")
+    email = with_ascii_domain(_read_text(fields, "email"))
     return Claims(
         issuer=settings.OIDC_ISSUER,
         subject=fields["sub"],
@@ -66,7 +68,10 @@ def _read_text(fields: Mapping[str, Any], name: str) -> str:
 
 def _to_username(text: str) -> str:
     """Turns "José Silva@example.com" into "Jose_Silva". Returns "" if no valid name remains."""
-    letters = unicodedata.normalize("NFKD", text.partition("@")[0])
+    decomposed = unicodedata.normalize("NFKD", text.partition("@")[0])
+    letters = "".join(
+        fold(letter).capitalize() if letter.isupper() else fold(letter) for letter in decomposed
+    )
     words = re.sub(r"[^\w .-]", "", letters, flags=re.ASCII).split()
     name = "_".join(words)[:MAX_LENGTH].strip(".-")
     return name if is_username(name) and not is_reserved(name) else ""

@@ -9,6 +9,7 @@ from rest_framework import serializers
 from accounts.models import MAX_REASON_LENGTH, EmailNotice, EmailState, Intervention, Method
 from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, PLACEHOLDER_DOMAIN, is_reserved, is_username
+from common.email_domains import with_ascii_domain
 from common.http.serializers import (
     OwnPasswordField,
     StrictSerializer,
@@ -27,10 +28,13 @@ _is_email = EmailValidator("is not an e-mail address")
 
 
 class EmailField(TextField):
-    """An e-mail address. It must be ASCII, since databases lowercase other letters differently."""
+    """An e-mail address. It must be ASCII, since databases lowercase other letters differently.
+
+    An international domain is converted to its ASCII form first.
+    """
 
     def to_internal_value(self, data: Any) -> str:
-        text = super().to_internal_value(data)
+        text = with_ascii_domain(super().to_internal_value(data))
         if not text.isascii() or text.lower().endswith(PLACEHOLDER_DOMAIN):
             raise serializers.ValidationError("is not an e-mail address", code="invalid")
         _is_email(text)

@@ -10,6 +10,7 @@ from django.core.validators import validate_email
 from django.db import connections, router
 
 from accounts import passwords, usernames
+from common.email_domains import with_ascii_domain
 from common.limits import passwords as password_limits
 from twitter_project.installing.questions import Questions
 
@@ -70,6 +71,7 @@ def _check_username(name: str, username: str) -> str:
 
 def _check_email(name: str, email: str) -> str:
     problem = ImproperlyConfigured(f"{name}: must be an e-mail address, such as you@example.com")
+    email = with_ascii_domain(email)
     if not email.isascii() or len(email) > _MAX_EMAIL_LENGTH:
         raise problem
     try:

@@ -35,6 +35,7 @@ from accounts.services.auth.sessions import (
     update_login,
 )
 from accounts.usernames import placeholder_email
+from common.email_domains import with_ascii_domain
 from common.errors import Unauthenticated
 from common.permissions import Rule
 from common.tokens import suspension
@@ -168,6 +169,7 @@ def matching_password(email: str, password: str, ip_address: str) -> Iterator[tu
     shared limit would reveal that they belong together.
     """
     if "@" in email[1:]:
+        email = with_ascii_domain(email)
         label, account_key = "e-mail address", email
         users = User.objects.with_email(email)
         applications = Application.objects.filter(email=email.lower())

@@ -136,7 +136,7 @@ def test_an_invalid_username_is_refused(api: APIClient, username: str) -> None:
     "email",
     [
         "", "  ", "alice", "@example.com", "alice@", "a b@example.com", "alice@example",
-        "alice@-.com", "älice@example.com", "alice@exämple.com", "\u212a@example.com",
+        "alice@-.com", "älice@example.com", "alice@exä_mple.com", "\u212a@example.com",
         "a\x00@example.com", "alice@example.com\nbcc: b", "a" * 64 + "@" + "b" * 63 + ".com" * 60,
     ],
 )  # fmt: skip

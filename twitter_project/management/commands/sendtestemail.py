@@ -4,6 +4,7 @@ from django.conf import settings
 from django.core.management.base import CommandError
 from django.core.management.commands import sendtestemail
 
+from common.email_domains import with_ascii_domain
 from common.errors import one_line
 from common.mail_checks import check_login, check_sender
 from upkeep.container_advice import advise_on_mail_host
@@ -16,6 +17,7 @@ class Command(sendtestemail.Command):
     def handle(self, *args: Any, **options: Any) -> None:
         check_sender("EMAIL_FROM", settings.DEFAULT_FROM_EMAIL)
         check_login("EMAIL_URL", settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD)
+        options["email"] = [with_ascii_domain(email) for email in options["email"]]
         try:
             super().handle(*args, **options)
         except (OSError, ValueError) as error:

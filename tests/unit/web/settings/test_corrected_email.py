@@ -108,7 +108,7 @@ def test_links_in_the_wrong_mailbox_stop_working(superuser, dora, client):
     ("changes", "problem"),
     [
         ({"reason": " "}, "is required"),
-        ({"email": "dora@exämple.com"}, "not an e-mail address"),
+        ({"email": "dora@exä\u2603mple.com"}, "not an e-mail address"),
         ({"email": "ALICE@example.com"}, "another account"),
         ({"email": MISTYPED}, "present address"),
     ],

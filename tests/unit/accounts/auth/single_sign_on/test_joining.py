@@ -79,6 +79,9 @@ def test_claims_may_come_only_in_userinfo(provider: SmallProvider, settings: Set
     [
         ("d.silva@school.example", "d.silva"),
         ("José Silva", "Jose_Silva"),
+        ("Ayşe Yıldız", "Ayse_Yildiz"),  # noqa: RUF001
+        ("Anna Groß", "Anna_Gross"),
+        ("Søren Łukasz", "Soren_Lukasz"),
         (None, "dora"),
         ("admin", "dora"),
         ("太郎", "dora"),
