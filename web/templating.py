@@ -20,7 +20,7 @@ from common.limits import media
 from common.site.profile import DEFAULT_DESCRIPTION
 from common.text.length import measure
 from common.times import parse_time
-from operations.json_types import Tweet, UserSummary, warning_of
+from operations.json_types import Tweet, TweetContent, UserSummary, warning_of
 from web.display import gallery
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
@@ -92,9 +92,12 @@ def environment(**options: Any) -> Environment:
         "may_be_cut": may_be_cut,
         "module": load_module,
         "kind_label": gallery.kind_label,
+        "lang": lang_attribute,
         "embeddable_media": gallery.embeddable_media,
         "pluralize": pluralize,
         "preview": preview,
+        "preview_html": render_preview,
+        "excerpt_html": partial(render_preview, max_length=_EXCERPT_LENGTH),
         "quote": partial(quote, safe=""),
         "remote_suffix": remote_suffix,
         "reword": reword,
@@ -187,6 +190,24 @@ def preview(tweet: Tweet) -> str:
         return f"Content warning: {warning}"
     text: str = tweet["content"] or gallery.describe_media(tweet)
     return text or ("Quote" if tweet.get("quote_of") else "")
+
+
+def render_preview(tweet: Tweet, max_length: int | None = None) -> SafeString:
+    """Renders `preview`. The author's words get the tweet's language, and the site's do not."""
+    own_text = tweet["content_warning"] or ("" if warning_of(tweet) else tweet["content"])
+    text = own_text or preview(tweet)
+    html = render_unlinked(truncatechars(text, max_length) if max_length else text)
+    if tweet["content_warning"]:
+        return format_html("Content warning: <bdi{}>{}</bdi>", lang_attribute(tweet), html)
+    if own_text and (lang := lang_attribute(tweet)):
+        return format_html("<span{}>{}</span>", lang, html)
+    return html
+
+
+def lang_attribute(tweet: TweetContent) -> str:
+    """Returns ` lang="…"`, or an empty string if the tweet has no language."""
+    language = tweet.get("language")
+    return format_html(' lang="{}"', language) if language else ""
 
 
 def excerpt(text: str) -> str:

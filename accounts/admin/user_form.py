@@ -31,6 +31,7 @@ from grpc_services.domain.constants import (
 CUSTOM_FIELD_ROWS = tuple(
     (f"name_{row}", f"value_{row}") for row in range(1, MAX_PROFILE_FIELDS + 1)
 )
+_MEMBER_TEXTS = {"display_name", "bio", "location"}.union(*CUSTOM_FIELD_ROWS)
 
 
 def _name_input(row: int) -> forms.CharField:
@@ -94,6 +95,8 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
         carries_initial = any(name.startswith("initial-") for name in self.data)
         for name, field in self.fields.items():
             field.show_hidden_initial = carries_initial or not self.is_bound
+            if name in _MEMBER_TEXTS:
+                field.widget.attrs["dir"] = "auto"
             if isinstance(field.widget, forms.TextInput) and name in self.initial:
                 # Browsers drop line breaks from such an input, which must not count as a change.
                 self.initial[name] = in_one_line(self.initial[name])

@@ -49,7 +49,9 @@ def moderator_of(request: HttpRequest) -> Moderator:
 
 class _TextField(MultilineField):
     def __init__(self, **kwargs: Any) -> None:
-        super().__init__(max_length=MAX_TEXT_LENGTH, widget=forms.Textarea({"rows": 3}), **kwargs)
+        super().__init__(
+            max_length=MAX_TEXT_LENGTH, widget=forms.Textarea({"rows": 3, "dir": "auto"}), **kwargs
+        )
 
 
 class DecisionForm(forms.Form):

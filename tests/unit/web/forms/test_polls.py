@@ -21,7 +21,7 @@ def test_a_poll_is_posted_voted_in_and_edited(alice: User, bob: User, visit: Vis
 
     page = author.post("/compose", form | {"poll_3": "Coffee"})["Location"]
     id = Tweet.objects.get().id
-    assert "Vote for </span>&lt;b&gt;Tea" in voter.get(page).text
+    assert 'Vote for </span><span dir="auto">&lt;b&gt;Tea' in voter.get(page).text
     assert voter.post(f"/t/{id}/vote").status_code == 422
     assert "100%</b>" in voter.post(f"/t/{id}/vote", {f"choice_{id}": "1"}, follow=True).text
     assert "%</b>" not in Client().get(page).text
