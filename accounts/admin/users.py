@@ -36,6 +36,7 @@ from accounts.selectors.invitations import is_open
 from accounts.selectors.roles import format_role, with_roles
 from accounts.services import renaming, roles
 from common.admin import LargeTableAdmin, format_admin_time
+from common.email_domains import with_ascii_domain
 from common.errors import ServiceError
 from common.ids import parse_id_unless_username
 from grpc_services.domain.constants import PROFILE_TEXTS
@@ -221,6 +222,7 @@ class UserAdmin(LargeTableAdmin):
             is_remote = settings.FEDERATES and remote_people.exists()
             if is_remote:
                 return remote_people, False
+            term = with_ascii_domain(term)
             former_ids = list(select_former_emails(term).values_list("user_id", flat=True))
             return queryset.with_email(term) | queryset.filter(id__in=former_ids), False
         if not term:

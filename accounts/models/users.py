@@ -29,6 +29,7 @@ from accounts.models.user_queries import UserQuerySet
 from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
 from common.database.unique_index import UniqueIndex
+from common.email_domains import with_ascii_domain
 from common.ids import new_id
 from grpc_services.domain.constants import EVERYONE
 
@@ -76,6 +77,7 @@ class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type:
 
         Raises `ValidationError` for a username or e-mail address that registration would refuse.
         """
+        email = with_ascii_domain(email)
         if self.is_taken(username):
             raise ValidationError(f"username: {username} is taken; choose another")
         if self.with_email(email).exists():

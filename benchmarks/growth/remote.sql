@@ -24,13 +24,12 @@ CREATE TEMP TABLE inward AS SELECT pid(10 * $N + row_number() OVER ()) id, u, n 
 ANALYZE person, post, outward, inward;
 
 UPDATE accounts_user SET federates_from = 1;
-INSERT INTO accounts_user (id, username, email, handle, url, display_name, created_at, num_tweets, num_followers,
-  num_following)
-SELECT rid(n), '~' || rid(n), n || '@remote.invalid', name || '@' || domain, uri_of(n), initcap(name), at(rid(n)),
-  $T, coalesce(o.c, 0), coalesce(i.c, 0) FROM person
+INSERT INTO accounts_user (id, username, email, handle, url, display_name, folded_from, folded_name, created_at,
+  num_tweets, num_followers, num_following)
+SELECT rid(n), '~' || rid(n), n || '@remote.invalid', name || '@' || domain, uri_of(n), initcap(name),
+  initcap(name), name, at(rid(n)), $T, coalesce(o.c, 0), coalesce(i.c, 0) FROM person
 LEFT JOIN (SELECT n, count(*) c FROM outward GROUP BY 1) o USING (n)
 LEFT JOIN (SELECT n, count(*) c FROM inward GROUP BY 1) i USING (n) ORDER BY n;
-UPDATE accounts_user SET folded_name = lower(display_name), folded_from = display_name WHERE handle IS NOT NULL;
 INSERT INTO accounts_persondomain (user_id, domain) SELECT rid(n), domain FROM person;
 INSERT INTO accounts_domainblock (id, user_id, domain)
 SELECT tid(g), uid(1 + g % 2 * g), 'spam' || g || '.example' FROM generate_series(1, $N / 2) g;

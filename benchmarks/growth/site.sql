@@ -69,13 +69,13 @@ CREATE TEMP TABLE follow AS SELECT tid(floor(random() * $T)::int) + row_number()
 ) f WHERE a <> b;
 ANALYZE liked, follow;
 
-INSERT INTO accounts_user (id, username, email, display_name, bio, password, created_at, locked, is_staff,
-  is_superuser, two_factor, avatar, num_tweets, num_followers, num_following)
-SELECT uid(n), name_of(n), name_of(n) || '@example.com',
-  initcap(rtrim(name_of(n), '0123456789') || ' ' || translate((n * 7919 % 99991)::text, '0123456789', 'aeiolmnrst')),
+INSERT INTO accounts_user (id, username, email, display_name, folded_from, folded_name, bio, password, created_at,
+  locked, is_staff, is_superuser, two_factor, avatar, num_tweets, num_followers, num_following)
+SELECT uid(n), name_of(n), name_of(n) || '@example.com', shown, shown, lower(shown),
   'Writes about this and that.', '$PASSWORD', at(uid(n)), n = 2, n = 7, n = 7, n >= 10 AND n % 5 = 0,
   CASE WHEN n % 2 = 1 THEN picture(uid(n) + 1) ELSE '' END, coalesce(t.c, 0), coalesce(b.c, 0), coalesce(a.c, 0)
-FROM generate_series(1, $N) n
+FROM generate_series(1, $N) n CROSS JOIN LATERAL
+  initcap(rtrim(name_of(n), '0123456789') || ' ' || translate((n * 7919 % 99991)::text, '0123456789', 'aeiolmnrst')) shown
 LEFT JOIN (SELECT u, count(*) c FROM entry WHERE kind NOT IN ('repost', 'message') GROUP BY 1) t ON u = n
 LEFT JOIN (SELECT b, count(*) c FROM follow GROUP BY 1) b ON b = n
 LEFT JOIN (SELECT a, count(*) c FROM follow GROUP BY 1) a ON a = n ORDER BY n;
@@ -222,11 +222,10 @@ INSERT INTO accounts_announcement (id, text, starts_at, updated_at) VALUES (1, '
 INSERT INTO accounts_announcementread (user_id, announcement_id) SELECT uid(n), 1 FROM generate_series(10, $N, 2) n;
 
 -- Every fifth user has all kinds of second factors, and a pending log-in.
-INSERT INTO accounts_user (id, username, email, display_name, password, created_at, session_epoch, two_factor)
-SELECT uid(n), name, name || '@example.com', name, '$PASSWORD', at(uid(n)), 1, true
+INSERT INTO accounts_user (id, username, email, display_name, folded_from, folded_name, password, created_at,
+  session_epoch, two_factor)
+SELECT uid(n), name, name || '@example.com', name, name, name, '$PASSWORD', at(uid(n)), 1, true
 FROM (VALUES (0, 'guarded'), (-1, 'halfway')) people (n, name);
--- The names have only ASCII letters.
-UPDATE accounts_user SET folded_name = lower(display_name), folded_from = display_name;
 CREATE TEMP TABLE enrolled AS SELECT id, session_epoch FROM accounts_user WHERE two_factor;
 INSERT INTO otp_totp_totpdevice (user_id, name, confirmed, key, step, t0, digits, tolerance, drift, last_t,
   throttling_failure_count)

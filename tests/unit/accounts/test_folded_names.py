@@ -108,3 +108,12 @@ def test_the_page_of_members_sorts_by_the_names_that_it_shows(
         path = link and "/members?" + link.attributes["href"].partition("?")[2]
 
     assert usernames == ["alice", "m4711", "k2", "k3", "carl", "a_z"]
+
+
+def test_an_administrator_with_an_international_domain_is_created_and_found():
+    user = User.objects.create_superuser("jurgen", "juergen@müller.de", "a long password")
+    (admin := Client()).force_login(user)
+
+    page = admin.get("/admin/accounts/user/", {"q": "juergen@müller.de"})
+
+    assert [row.email for row in page.context["cl"].result_list] == ["juergen@xn--mller-kva.de"]
