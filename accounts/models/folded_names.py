@@ -10,15 +10,14 @@ from typing import Any
 from django.db import models
 from django.db.models import F, Q
 
-from common.text.folding import fold
+from common.text.folding import fold, spell_out_umlauts
 
-_SPELT_OUT = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue"})
 IS_OUTDATED = ~Q(folded_from=F("display_name"))
 
 
 def list_spellings(text: str) -> list[str]:
     """Returns the folded text and, if it has umlauts, also the form with ae, oe and ue."""
-    spelt_out = unicodedata.normalize("NFC", text).lower().translate(_SPELT_OUT)
+    spelt_out = spell_out_umlauts(unicodedata.normalize("NFC", text))
     return [spelling for spelling in dict.fromkeys([fold(text), fold(spelt_out)]) if spelling]
 
 

@@ -32,6 +32,7 @@ _FOLD_BY_LETTER = {
     for fold, letters in zip(_PAIRS[::2], _PAIRS[1::2], strict=True)
     for letter in letters
 }
+_UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue"})
 _CIRCLED = range(0x24D0, 0x24EA)
 _FULL_WIDTH = range(0xFF01, 0xFF5F)
 _GREEK = range(0x370, 0x400)
@@ -61,6 +62,11 @@ def fold(text: str) -> str:
         return text.lower()
     text = _HALF_WIDTH_PATTERN.sub(lambda match: unicodedata.normalize("NFKC", match[0]), text)
     return "".join(map(_fold_character, _DROPPED_PATTERN.sub("", text)))
+
+
+def spell_out_umlauts(text: str) -> str:
+    """Returns the text in lower case, with "ae", "oe" and "ue" for its umlauts."""
+    return text.lower().translate(_UMLAUTS)
 
 
 @lru_cache(maxsize=10_000)

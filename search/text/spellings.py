@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator
 
 from common.text.contractions import CONTRACTIONS
-from common.text.folding import fold
+from common.text.folding import fold, spell_out_umlauts
 
 # These patterns match folded text. Other scripts have no compounds with hyphens, or have marks
 # inside their words.
@@ -32,7 +32,6 @@ _INNER_APOSTROPHE_PATTERN = re.compile(
 _TURKISH_SUFFIX_PATTERN = re.compile(
     "(?<=[0-9a-z][a-z])(?<!qu)'(?!ll$)(?:[cdlnsty][a-z]+|[aeiu]|[iu][mnz](?:[aeiu]z?|d[ae]n?|ki)?)$"
 )
-_UMLAUTS = str.maketrans({"ä": "ae", "ö": "oe", "ü": "ue"})
 _UMLAUT_PATTERN = re.compile("[äöüÄÖÜ]")
 # "iPhone4" is also indexed as "iphone". The numbers in usernames and URLs are not model numbers.
 _MODEL_NAME_PATTERN = re.compile(r"(?<![\w@/])([a-z]{4,40})[0-9]{1,2}[a-z]?\b")
@@ -67,11 +66,6 @@ def find_for_word(word: str) -> str:
     if word in _CONTRACTION_SPELLINGS:
         return _CONTRACTION_SPELLINGS[word]
     return next(_join(word), "") if _WORD_PATTERN.fullmatch(word) else ""
-
-
-def spell_out_umlauts(text: str) -> str:
-    """Returns the text in lower case, with "ae", "oe" and "ue" for its umlauts."""
-    return text.lower().translate(_UMLAUTS)
 
 
 def _find_spelt_out_words(text: str) -> list[str]:

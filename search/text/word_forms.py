@@ -10,8 +10,8 @@ import re
 from collections.abc import Iterator
 from functools import lru_cache
 
-from common.text.folding import fold
-from search.text import analysis, spellings
+from common.text.folding import fold, spell_out_umlauts
+from search.text import analysis
 
 # The endings of Russian nouns and adjectives.
 _RUSSIAN_ENDINGS = (
@@ -67,7 +67,7 @@ def _forms(word: str) -> Iterator[str]:
         yield from forms
         # The index has a word with umlauts in both spellings. Each form must match both, or it
         # would score half as much as the word itself.
-        yield from map(spellings.spell_out_umlauts, forms)
+        yield from map(spell_out_umlauts, forms)
 
 
 def _arabic_forms(word: str) -> Iterator[str]:
