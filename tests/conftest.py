@@ -41,6 +41,7 @@ from tests.support.features.federating import (  # noqa: F401 fixtures
     peer_authority,
 )
 from tests.support.fixture_types import Drain, Rates, SignIn
+from tests.support.languages import generated_language, generated_locale_dir  # noqa: F401 fixtures
 from tests.support.migrated_sqlite import migrate_with_cache
 from tests.support.races import kept_connections  # noqa: F401 fixture
 from tests.support.samples.demo_data import demo_data, empty_data  # noqa: F401 fixtures

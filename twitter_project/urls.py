@@ -20,6 +20,7 @@ from modern_csrf.middleware import ModernCsrfViewMiddleware
 
 from twitter_project import views
 from twitter_project.server.headers import ADMIN_HEADERS, WEB_HEADERS, route_headers
+from twitter_project.server.page_language import PageLanguage
 from twitter_project.server.routes import decorate_routes, route_middleware
 from web.middleware import Sessions
 
@@ -31,7 +32,9 @@ if settings.FEDERATION != "off":
 admin_urls = decorate_routes(
     admin.site.urls,
     route_headers(ADMIN_HEADERS),
-    route_middleware(SessionMiddleware, AuthenticationMiddleware, OTPMiddleware, MessageMiddleware),
+    route_middleware(
+        PageLanguage, SessionMiddleware, AuthenticationMiddleware, OTPMiddleware, MessageMiddleware
+    ),
 )
 
 
@@ -44,7 +47,7 @@ def _list_routes(service: str) -> list[Any]:
 web_urls, _, _ = decorate_routes(
     include(_list_routes("web") if "web" in settings.SERVICES else []),
     route_headers(WEB_HEADERS),
-    route_middleware(Sessions, ModernCsrfViewMiddleware, MessageMiddleware),
+    route_middleware(PageLanguage, Sessions, ModernCsrfViewMiddleware, MessageMiddleware),
 )
 
 # The resolver tries patterns in order: the routes with the most traffic come first.

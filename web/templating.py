@@ -16,11 +16,13 @@ from jinja2.ext import Extension
 from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
 from common.fediverse.handles import shorten_handle, shorten_host
+from common.languages import format_number
 from common.limits import media
 from common.site.profile import DEFAULT_DESCRIPTION
 from common.text.length import measure
 from common.times import parse_time
 from operations.json_types import Tweet, TweetContent, UserSummary, warning_of
+from web import translating
 from web.display import gallery
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
@@ -40,6 +42,9 @@ _EXCERPT_LENGTH = 400
 
 
 class _Environment(Environment):
+    template_class = translating.TranslatingTemplate
+    newstyle_gettext: bool
+
     def getattr(self, obj: Any, attribute: str) -> Any:
         """Prefers a dict's key to its method of the same name, as Django's templates do."""
         if isinstance(obj, dict) and attribute in obj:
@@ -66,8 +71,12 @@ def environment(**options: Any) -> Environment:
 
     A missing field of a tweet or user renders as an empty string. Jinja2 applies filters to
     constants when it compiles a template, so static URLs and most icons take no time to render.
+    A filter that translates must therefore never be applied to a constant.
     """
-    jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
+    extensions = [_JoinLines, "jinja2.ext.i18n"]
+    jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": extensions})
+    jinja.newstyle_gettext = jinja.policies["ext.i18n.trimmed"] = True
+    jinja.globals |= translating.GLOBALS
     jinja.filters |= {
         "tweet_url": tweet_url,
         "about": lambda problem, field: capfirst(describe_problem(field, problem)),
@@ -84,6 +93,7 @@ def environment(**options: Any) -> Environment:
         "avatar": avatar_of,
         "focus_classes": gallery.focus_classes,
         "frame_ratio": gallery.frame_ratio,
+        "grouped": format_number,
         "handle": handle,
         "icon": icon,
         "length_label": gallery.length_label,

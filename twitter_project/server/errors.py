@@ -5,10 +5,12 @@ from typing import cast
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, HttpResponseRedirect, QueryDict
 from django.urls import is_valid_path
 from django.utils.encoding import escape_uri_path
+from django.utils.translation import gettext, gettext_noop
 
 from common import errors
 from common.http import exceptions
 from twitter_project.server.headers import WEB_HEADERS
+from twitter_project.server.page_language import PageLanguage
 from web.middleware import Sessions
 from web.pages.errors import render_error
 from web.visitors import Request
@@ -25,9 +27,8 @@ def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpR
     if match and (_is_browser(request) or match.func.__module__.startswith("web.")):
         query = request.GET.urlencode()
         return HttpResponseRedirect(escape_uri_path(page) + (f"?{query}" if query else ""))
-    return _respond(
-        request, exceptions.not_found(request), errors.NotFound("there is no such page")
-    )
+    message = gettext_noop("there is no such page")
+    return _respond(request, exceptions.not_found(request), errors.NotFound, message)
 
 
 def forbidden(
@@ -38,30 +39,35 @@ def forbidden(
     It also handles CSRF failures: cross-site forms, and admin forms that were loaded before a
     log-in.
     """
-    error = errors.Forbidden(
+    message = gettext_noop(
         "this form is out of date or came from another site: load the page again, and retry"
     )
-    return _respond(request, exceptions.forbidden(request), error)
+    return _respond(request, exceptions.forbidden(request), errors.Forbidden, message)
 
 
 def too_large(request: HttpRequest, json_response: HttpResponse) -> HttpResponseBase:
     """Responds to a request whose body or query is too large to be read."""
     request.POST = request.GET = QueryDict()
-    error = errors.Malformed("that was too long to send: go back and shorten it")
-    response = _respond(request, json_response, error)
+    message = gettext_noop("that was too long to send: go back and shorten it")
+    response = _respond(request, json_response, errors.Malformed, message)
     response.status_code = json_response.status_code
     return response
 
 
 def _respond(
-    request: HttpRequest, json_response: HttpResponse, error: errors.ServiceError
+    request: HttpRequest,
+    json_response: HttpResponse,
+    error_class: type[errors.ServiceError],
+    message: str,
 ) -> HttpResponseBase:
     if not _is_browser(request):
         return json_response
-    # Django calls this outside the website's middleware, so `Sessions` is applied here.
-    response = Sessions(lambda page_request: render_error(cast(Request, page_request), error))(
-        request
-    )
+
+    def render(page_request: HttpRequest) -> HttpResponse:
+        return render_error(cast(Request, page_request), error_class(gettext(message)))
+
+    # Django calls this outside the website's middleware, so that is applied here.
+    response = PageLanguage(Sessions(render))(request)
     for name, value in WEB_HEADERS.items():
         response.headers[name] = value
     return response

@@ -11,6 +11,7 @@ from .environment import *
 from .federation import *
 from .grpc import *
 from .http import *
+from .languages import *
 from .messaging import *
 from .observability import *
 from .outgoing import *
@@ -25,7 +26,6 @@ IS_PRODUCTION = False
 IS_SET_UP_BY_INIT = False
 USE_TZ = True
 TIME_ZONE = "UTC"
-USE_I18N = False
 FORMAT_MODULE_PATH = "twitter_project.formats"
 
 INSTALLED_APPS = [

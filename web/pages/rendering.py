@@ -14,6 +14,7 @@ from django.utils.html import format_html
 from accounts import operations as accounts
 from common.errors import OUTAGES, ServiceError
 from common.http.query_flags import QUERY_FALSE
+from common.languages import current_language
 from notifications import operations as notifications
 from web.identities import describe_provider
 from web.visitors import (
@@ -48,6 +49,7 @@ def render_page(
         "sso": describe_provider(),
         "password_login": settings.PASSWORD_LOGIN,
         "visitor": request.visitor,
+        "page_language": current_language(),
         "theme": theme if theme in _THEMES else "",
         "path": request.path,
         "full_path": request.get_full_path(),

@@ -1,0 +1,1 @@
+"""Keeps the catalogues in `twitter_project/locale`. docs/translating.md is the guide."""
