@@ -30,7 +30,7 @@ NEW_ENOUGH = { $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2
 CHECKS = check-format check-lint check-names check-types check-imports check-migrations check-secrets check-protos check-manual
 
 .PHONY: help run test test-system test-clients chaos fuzz pictures services services-stop stack stack-stop stack-restart stack-status stack-logs \
-	hosts hosts-stop format check $(CHECKS) audit-deps protos requirements load bench bench-peers profile
+	hosts hosts-stop format check $(CHECKS) audit-deps protos translations requirements load bench bench-peers profile
 .DEFAULT_GOAL := help
 
 help: ## list the targets
@@ -126,6 +126,9 @@ check-protos: .venv/dev
 		|| { echo "grpc_services/generated is stale: run make protos" >&2; exit 1; }; \
 	done && echo "grpc_services/generated is up to date"
 
+check-translations: .venv/dev
+	$(BIN)/python -m deploy.translations
+
 check-manual: .venv/dev
 	$(BIN)/python -m mkdocs build --strict
 
@@ -134,6 +137,9 @@ audit-deps: .venv/dev ## look for known vulnerabilities in all packages (asks py
 
 protos: .venv/dev ## generate grpc_services/generated from grpc_services/protos
 	$(PROTOC) --python_out=. --grpc_python_out=. --mypy_out=quiet:. --mypy_grpc_out=quiet:.
+
+translations: .venv/dev ## update and compile the catalogues in twitter_project/locale, and list their gaps (ADD=it begins a language)
+	@$(BIN)/python -m deploy.translations --update $(if $(ADD),--add "$(ADD)")
 
 requirements: .venv/dev ## resolve the dependencies of pyproject.toml into uv.lock, and write requirements/*.txt from it
 	$(BIN)/python -m uv lock

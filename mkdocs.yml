@@ -88,6 +88,7 @@ nav:
       - architecture.md
       - workers.md
       - recipes.md
+      - translating.md
       - testing.md
       - releasing.md
       - performance.md

@@ -1,11 +1,13 @@
-"""The calls of the gRPC service `User` by which other services send mail."""
+"""The calls of the gRPC service `User` by which other services send mails and pushes."""
 
 import grpc
 
 from accounts.models import User
+from accounts.selectors.preferences import find_page_languages
 from accounts.services import mailing
 from common.ids import parse_id
 from grpc_services.generated import user_service_pb2 as pb
+from grpc_services.requests import read_ids
 
 
 class MailServicer:
@@ -24,3 +26,9 @@ class MailServicer:
                 notification_id=parse_id(request.notification_id) or 0,
             )
         return pb.MailRes()
+
+    def GetPageLanguages(
+        self, request: pb.GetPageLanguagesReq, context: grpc.ServicerContext
+    ) -> pb.GetPageLanguagesRes:
+        languages = find_page_languages(read_ids("user_ids", request.user_ids))
+        return pb.GetPageLanguagesRes(languages={str(id): code for id, code in languages.items()})

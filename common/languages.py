@@ -1,7 +1,8 @@
 """Decides in which language the site speaks. The language of a tweet is another matter."""
 
-from collections.abc import Callable
-from contextlib import AbstractContextManager
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager
+from contextvars import ContextVar
 from functools import lru_cache, wraps
 from typing import Any, TypeVar, cast
 
@@ -11,6 +12,9 @@ from django.utils import formats, translation
 Function = TypeVar("Function", bound=Callable[..., Any])
 
 ENGLISH = "en"
+MAX_CODE_LENGTH = 16  # one of the longest is zh-hant
+
+_page_language: ContextVar[str] = ContextVar("page_language", default="")
 
 
 def current_language() -> str:
@@ -30,6 +34,29 @@ def is_offered(language: str | None) -> bool:
 def offered_or_default(language: str | None) -> str:
     """Returns a stored choice, or the default if there is none or the site has dropped it."""
     return language if language and is_offered(language) else default_language()
+
+
+def has_several_languages() -> bool:
+    return len(settings.LANGUAGES) > 1
+
+
+@contextmanager
+def serving_page_in(language: str) -> Iterator[None]:
+    """Activates the language that the reader of a page has chosen."""
+    token = _page_language.set(language)
+    try:
+        with translation.override(language):
+            yield
+    finally:
+        _page_language.reset(token)
+
+
+def find_page_language() -> str:
+    """Returns the language of the page that is being served.
+
+    It is empty for the APIs, and on a site with one language, whose readers have chosen nothing.
+    """
+    return _page_language.get()
 
 
 def in_english() -> AbstractContextManager[None]:

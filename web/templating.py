@@ -27,6 +27,7 @@ from web.display import gallery
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.display.content import external_link, render_content, render_text, render_unlinked
+from web.page_languages import is_machine_translated
 from web.pages.field_errors import describe_problem
 from web.scripts import load_module
 from web.wording import reword
@@ -77,6 +78,7 @@ def environment(**options: Any) -> Environment:
     jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": extensions})
     jinja.newstyle_gettext = jinja.policies["ext.i18n.trimmed"] = True
     jinja.globals |= translating.GLOBALS
+    jinja.tests["machine_translated"] = is_machine_translated
     jinja.filters |= {
         "tweet_url": tweet_url,
         "about": lambda problem, field: capfirst(describe_problem(field, problem)),

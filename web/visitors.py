@@ -36,7 +36,7 @@ from hydration.shapes import Json
 from notifications import operations as notifications
 from operations.json_types import Author, User
 from operations.responses import SessionResponse
-from web import interventions
+from web import interventions, page_languages
 from web.models import Session
 
 SESSION_LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
@@ -139,6 +139,7 @@ def sign_in(request: HttpRequest, response: HttpResponse, login: SessionResponse
     remember_defaults(response, Defaults.of(login["user"]))
     remember_roles(response, login["user"])
     interventions.remember(response, login)
+    page_languages.synchronize(request, response, token=tokens.token)
 
 
 def forget_account(response: HttpResponse) -> None:

@@ -5,6 +5,8 @@ from datetime import UTC
 from functools import partial
 
 from django.utils import dateformat
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from accounts.mail import texts
 from accounts.mail.delivery import Outcome
@@ -18,8 +20,8 @@ KIND = "broadcast"
 
 def format_text(tweet: tweets.Tweet) -> str:
     if tweet.content_warning:
-        return f"Content warning: {tweet.content_warning}"
-    return tweet.content or "The post has no text."
+        return _("Content warning: %(warning)s") % {"warning": tweet.content_warning}
+    return tweet.content or _("The post has no text.")
 
 
 def prepare(mail: QueuedMail) -> Callable[[], Outcome] | None:
@@ -32,15 +34,20 @@ def prepare(mail: QueuedMail) -> Callable[[], Outcome] | None:
     user = author and select_mailed(author.id).filter(id=mail.user_id or 0).first()
     if not (tweet and author and user):
         return None
-    return partial(
-        texts.send,
-        KIND,
-        email=user.email,
-        username=user.username,
-        author=author.username,
+    return partial(_send, tweet, author=author, user=user)
+
+
+def _send(tweet: tweets.Tweet, *, author: User, user: User) -> Outcome:
+    with texts.in_language_of(user.id):
         # The mail may arrive days later, when "tonight" means another night.
-        time=dateformat.format(tweet.created_at.astimezone(UTC), r"l, j F Y, \a\t H:i e"),
-        text=format_text(tweet),
-        tweet_id=str(tweet.id),
-        unsubscribe_url=make_unsubscribe_url(user.id, BROADCASTS),
-    )
+        time_format = pgettext("date format", "l, j F Y, \\a\\t H:i e")
+        return texts.send(
+            KIND,
+            email=user.email,
+            username=user.username,
+            author=author.username,
+            time=dateformat.format(tweet.created_at.astimezone(UTC), time_format),
+            text=format_text(tweet),
+            tweet_id=str(tweet.id),
+            unsubscribe_url=make_unsubscribe_url(user.id, BROADCASTS),
+        )

@@ -1,74 +1,84 @@
-"""The texts of the mails about leaving and roles. They are part of `accounts.mail.texts.TEXTS`."""
+"""The texts of the mails about leaving and roles."""
 
-from collections.abc import Mapping
+from django.utils.translation import gettext_lazy as _
 
-# These mails go to the other administrators. Their `QueuedMail.username` fills `{member}`.
+# These mails go to the other administrators. Their `QueuedMail.username` fills `%(member)s`.
 ADMIN_ADDED, ADMIN_REMOVED = "admin_added", "admin_removed"
 DATA_LINK = "data_link"
 
-_ROLE_SUBJECT = "Your role on {site} has changed"
-_OPEN_ADMIN_TEXT = "Your settings have the link to the admin: {url}/settings"
-_QUESTIONS_TEXT = "If you have questions, write to us: {url}/about/contact"
-_CHECK_TEXT = "If you did not expect this, check the roles and the log in the admin: {url}/admin/"
+_ROLE_SUBJECT = _("Your role on %(site)s has changed")
+_OPEN_ADMIN_TEXT = _("Your settings have the link to the admin: %(url)s/settings")
+_QUESTIONS_TEXT = _("If you have questions, write to us: %(url)s/about/contact")
+_CHECK_TEXT = _(
+    "If you did not expect this, check the roles and the log in the admin: %(url)s/admin/"
+)
 
-MEMBERSHIP_TEXTS: Mapping[str, tuple[str, ...]] = {
+MEMBERSHIP_TEXTS = {
     "left": (
-        "Your membership of {site} has ended",
-        "The account @{username} was marked as left, and can no longer log in. This does not "
-        "delete its posts and messages.",
-        "To get a copy of your data, to have it deleted, or to object, ask the site's "
-        "administrators: {url}/about/contact",
+        _("Your membership of %(site)s has ended"),
+        _(
+            "The account @%(username)s was marked as left, and can no longer log in. This does not "
+            "delete its posts and messages."
+        ),
+        _(
+            "To get a copy of your data, to have it deleted, or to object, ask the site's "
+            "administrators: %(url)s/about/contact"
+        ),
     ),
     "readmitted": (
-        "You are a member of {site} again",
-        "The account @{username} was readmitted, and can log in again: {url}/login",
-        "If you did not ask for this, write to us: {url}/about/contact",
+        _("You are a member of %(site)s again"),
+        _("The account @%(username)s was readmitted, and can log in again: %(url)s/login"),
+        _("If you did not ask for this, write to us: %(url)s/about/contact"),
     ),
     "readmitted_suspended": (
-        "You are a member of {site} again",
-        "The account @{username} was readmitted, but it is still suspended. Log in to read why, "
-        "and to appeal: {url}/login",
-        "If you did not ask for this, write to us: {url}/about/contact",
+        _("You are a member of %(site)s again"),
+        _(
+            "The account @%(username)s was readmitted, but it is still suspended. Log in to read "
+            "why, and to appeal: %(url)s/login"
+        ),
+        _("If you did not ask for this, write to us: %(url)s/about/contact"),
     ),
     DATA_LINK: (
-        "Your data from {site}",
-        "An administrator has sent you this link to the data of @{username}. Download your "
-        "archive within seven days. You do not need to log in:",
-        "{url}/your-data?link={link}",
-        "Do not pass the link on, because the archive contains your direct messages.",
+        _("Your data from %(site)s"),
+        _(
+            "An administrator has sent you this link to the data of @%(username)s. Download your "
+            "archive within seven days. You do not need to log in:"
+        ),
+        "%(url)s/your-data?link=%(link)s",
+        _("Do not pass the link on, because the archive contains your direct messages."),
         _QUESTIONS_TEXT,
     ),
     "role_member": (
         _ROLE_SUBJECT,
-        "The account @{username} no longer has a role. It remains a member.",
+        _("The account @%(username)s no longer has a role. It remains a member."),
         _QUESTIONS_TEXT,
     ),
     "role_moderator": (
         _ROLE_SUBJECT,
-        "The account @{username} is now a moderator.",
+        _("The account @%(username)s is now a moderator."),
         _OPEN_ADMIN_TEXT,
         _QUESTIONS_TEXT,
     ),
     "role_administrator": (
         _ROLE_SUBJECT,
-        "The account @{username} is now an administrator.",
+        _("The account @%(username)s is now an administrator."),
         _OPEN_ADMIN_TEXT,
         _QUESTIONS_TEXT,
     ),
     "role_other": (
         _ROLE_SUBJECT,
-        "The account @{username} has a new role.",
+        _("The account @%(username)s has a new role."),
         _OPEN_ADMIN_TEXT,
         _QUESTIONS_TEXT,
     ),
     ADMIN_ADDED: (
-        "A new administrator of {site}",
-        "The account @{member} is now an administrator.",
+        _("A new administrator of %(site)s"),
+        _("The account @%(member)s is now an administrator."),
         _CHECK_TEXT,
     ),
     ADMIN_REMOVED: (
-        "An administrator of {site} has lost that role",
-        "The account @{member} is no longer an administrator.",
+        _("An administrator of %(site)s has lost that role"),
+        _("The account @%(member)s is no longer an administrator."),
         _CHECK_TEXT,
     ),
 }

@@ -7,6 +7,7 @@ from django.db.models.functions import Lower
 from django.utils import timezone
 
 from accounts.usernames import MAX_LENGTH
+from common.languages import MAX_CODE_LENGTH
 
 MAX_REASON_LENGTH = 500
 
@@ -27,6 +28,10 @@ class Application(models.Model):
     subject = models.TextField(blank=True, default="", db_default="")
     # true if the provider has verified `email`
     is_email_verified = models.BooleanField(default=False, db_default=False)
+    # the language of the sign-up page; empty for other clients, and on a site with one language
+    page_language = models.CharField(
+        max_length=MAX_CODE_LENGTH, blank=True, default="", db_default=""
+    )
 
     class Meta:
         constraints: ClassVar = [

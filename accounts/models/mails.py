@@ -6,6 +6,7 @@ from django.db import models
 from django.utils import timezone
 
 from accounts.usernames import MAX_LENGTH
+from common.languages import MAX_CODE_LENGTH
 
 
 class QueuedMail(models.Model):
@@ -20,6 +21,10 @@ class QueuedMail(models.Model):
     # null for a refused application
     user_id = models.BigIntegerField(null=True, db_index=True)
     username = models.CharField(max_length=MAX_LENGTH)
+    # the language of a recipient without an account
+    page_language = models.CharField(
+        max_length=MAX_CODE_LENGTH, blank=True, default="", db_default=""
+    )
     # the tweet of a `Broadcast`
     tweet_id = models.BigIntegerField(null=True)
     # The mail's age counts from this time, at which it was first due. For a mail of a `Broadcast`,

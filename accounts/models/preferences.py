@@ -3,6 +3,7 @@
 from django.db import models
 
 from accounts.models.users import User
+from common.languages import MAX_CODE_LENGTH
 
 
 class Preferences(models.Model):
@@ -15,6 +16,10 @@ class Preferences(models.Model):
     visibility = models.CharField(max_length=9, blank=True, default="")
     sensitive = models.BooleanField(default=False)
     language = models.CharField(max_length=3, blank=True, default="")
+    # the language of the pages, mails and pushes; empty until the user chooses one
+    page_language = models.CharField(
+        max_length=MAX_CODE_LENGTH, blank=True, default="", db_default=""
+    )
     # false keeps the user out of others' suggestions, and their tweets out of the trends
     discoverable = models.BooleanField(default=True)
     # whether *Notify everybody* also sends the user a mail

@@ -131,6 +131,7 @@ def _serialize_preferences(preferences: Preferences) -> Row:
     read_id = preferences.read_entry_id and str(preferences.read_entry_id)
     return {
         "defaults": data | {"visibility": preferences.visibility},
+        "page_language": preferences.page_language,
         "mails_broadcasts": preferences.mails_broadcasts,
         "last_read_id": read_id,
         "dismissed_suggestions": list(map(str, preferences.dismissed)),

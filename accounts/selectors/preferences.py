@@ -10,6 +10,12 @@ def get_preferences(user_id: int) -> Preferences:
     return find_row(Preferences, user_id) or Preferences(user_id=user_id)
 
 
+def find_page_languages(user_ids: Collection[int]) -> dict[int, str]:
+    """Returns the language of each user who has chosen one."""
+    rows = Preferences.objects.filter(user_id__in=user_ids).exclude(page_language="")
+    return dict(rows.values_list("user_id", "page_language"))
+
+
 def find_undiscoverable(user_ids: Collection[int]) -> set[int]:
     rows = Preferences.objects.filter(user_id__in=user_ids, discoverable=False)
     return set(rows.values_list("user_id", flat=True))

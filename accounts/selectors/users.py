@@ -31,7 +31,8 @@ _BY_HANDLE_SQL = f"{_ACTIVE_SQL} AND handle IS NOT NULL AND lower(handle) = %(na
 _DEFAULT_PREFERENCES = {
     field.name: field.get_default()
     for field in models.Preferences._meta.concrete_fields
-    if field.name in ("visibility", "sensitive", "language", "discoverable", "mails_broadcasts")
+    if field.name
+    in ("visibility", "sensitive", "language", "page_language", "discoverable", "mails_broadcasts")
 }
 _WITH_PREFERENCES_SQL = f"""
 SELECT {", ".join([*_PUBLIC_COLUMNS, *_DEFAULT_PREFERENCES])}

@@ -12,6 +12,7 @@ from common.http.serializers import (
     StrictSerializer,
     TextField,
 )
+from common.languages import MAX_CODE_LENGTH
 from grpc_services.domain.constants import VISIBILITIES
 
 
@@ -19,6 +20,7 @@ class PreferencesBody(StrictSerializer):
     visibility = OptionField(VISIBILITIES, required=False)
     sensitive = FlagField(required=False)
     language = LanguageField(required=False, allow_blank=True)
+    page_language = TextField(max_length=MAX_CODE_LENGTH, required=False)
     discoverable = FlagField(required=False)
     mails_broadcasts = FlagField(required=False)
 

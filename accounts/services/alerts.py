@@ -6,8 +6,8 @@ from datetime import timedelta
 from django.conf import settings
 from django.db.models import F, Value
 from django.db.models.functions import Coalesce, Greatest
-from django.template.defaultfilters import pluralize
 from django.utils import timezone
+from django.utils.translation import ngettext_lazy
 
 from accounts.mail import texts
 from accounts.mail.delivery import Outcome
@@ -17,11 +17,14 @@ from messaging import periodic
 
 MIN_INTERVAL = timedelta(minutes=10)
 _BATCH_SIZE = 100
-# For each field of `QueueCounts`, in order: the noun to use in the mail, and the admin page.
+# For each field of `QueueCounts`, in order: its text in the mail, and the admin page.
 _WORK_KINDS = (
-    ("reported account", "moderation/case/"),
-    ("appeal", "moderation/case/?state=answered"),
-    ("application", "accounts/application/"),
+    (
+        ngettext_lazy("%(num)s reported account", "%(num)s reported accounts", "num"),
+        "moderation/case/",
+    ),
+    (ngettext_lazy("%(num)s appeal", "%(num)s appeals", "num"), "moderation/case/?state=answered"),
+    (ngettext_lazy("%(num)s application", "%(num)s applications", "num"), "accounts/application/"),
 )
 
 
@@ -45,7 +48,8 @@ def send_alerts() -> None:
         row, now = Alert.objects.filter(user_id=alert.user_id), timezone.now()
         if not row.filter(due_at=alert.due_at).update(due_at=now + MIN_INTERVAL):
             continue  # another relay has leased it
-        outcome = _send(alert.user_id)
+        with texts.in_language_of(alert.user_id):
+            outcome = _send(alert.user_id)
         if outcome is not Outcome.DEFERRED:
             if outcome is not None:
                 row.update(sent_at=now)
@@ -76,8 +80,8 @@ def _send(user_id: int) -> Outcome | None:
     if user is None or not user.has_trusted_email:
         return None
     work = {
-        f"{number} {noun}{pluralize(number)}": f"{settings.SITE_URL}/{settings.ADMIN_PATH}{page}"
-        for number, (noun, page) in zip(count_waiting(user), _WORK_KINDS, strict=True)
+        text % {"num": number}: f"{settings.SITE_URL}/{settings.ADMIN_PATH}{page}"
+        for number, (text, page) in zip(count_waiting(user), _WORK_KINDS, strict=True)
         if number
     }
     if not work:

@@ -82,10 +82,14 @@ def check_mail_rate(*, email: str, username: str, ip_address: str | None) -> Non
             raise TooMany("too many e-mails; try again later", retry_after=verdict.wait)
 
 
-def queue_mail(kind: str, *, email: str, username: str, user_id: int | None = None) -> None:
+def queue_mail(
+    kind: str, *, email: str, username: str, user_id: int | None = None, page_language: str = ""
+) -> None:
     """Queues a mail, unless the site is not configured to send e-mail."""
     if texts.can_send():
-        QueuedMail.objects.create(kind=kind, email=email, username=username, user_id=user_id)
+        QueuedMail.objects.create(
+            kind=kind, email=email, username=username, user_id=user_id, page_language=page_language
+        )
 
 
 def warn_owner(kind: str, user: User) -> None:
@@ -166,6 +170,11 @@ def _send_in_turn(mail: QueuedMail, send: Callable[[], Outcome]) -> None:
 
 
 def _send(mail: QueuedMail) -> Outcome:
+    with texts.in_language_of(mail.user_id, fallback=mail.page_language):
+        return _send_by_kind(mail)
+
+
+def _send_by_kind(mail: QueuedMail) -> Outcome:
     user = User.objects.filter(id=mail.user_id or 0).first()
     if user and user.has_left and mail.kind in _MEMBERS_KINDS:
         return Outcome.DONE

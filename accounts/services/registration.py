@@ -11,7 +11,15 @@ from django.utils import timezone
 
 from accounts import passwords, permissions, selectors
 from accounts.mail import texts
-from accounts.models import Application, EmailNotice, EmailState, FormerUsername, Method, User
+from accounts.models import (
+    Application,
+    EmailNotice,
+    EmailState,
+    FormerUsername,
+    Method,
+    Preferences,
+    User,
+)
 from accounts.oidc.claims import Claims
 from accounts.services.admission import check_domain, check_invitation, use_invitation
 from accounts.services.alerts import alert_of_application
@@ -22,6 +30,7 @@ from common.database.transactions import atomic, prune, violates_constraint, wit
 from common.errors import Conflict, Invalid, NotFound, TooMany
 from common.http.throttling import count_ip_address
 from common.ids import created_at
+from common.languages import find_page_language
 from messaging import outbox
 from messaging.events import UserRegistered
 
@@ -83,7 +92,12 @@ def create_account(
     check_domain(email)
     _refuse_taken(email, username, claims)  # before the costly hash
     if registration == "approval" and not invitation:
-        application = Application(email=email.lower(), username=username, reason=reason)
+        application = Application(
+            email=email.lower(),
+            username=username,
+            reason=reason,
+            page_language=find_page_language(),
+        )
         _submit_application(application, password, claims, ip_address)
         return None
 
@@ -104,6 +118,7 @@ def create_account(
         mail=mail,
         invitation=invitation,
         federates=federates,
+        page_language=find_page_language(),
     )
 
 
@@ -127,6 +142,7 @@ def approve_application(application: Application) -> User:
         claims=claims if claims.subject else None,
         mail="approved_verified" if application.is_email_verified else "approved",
         application=application,
+        page_language=application.page_language,
     )
 
 
@@ -134,7 +150,12 @@ def refuse_application(application: Application, *, with_mail: bool = True) -> N
     with atomic("accounts"):
         _delete_application(application)
         if with_mail:
-            queue_mail("refused", email=application.email, username=application.username)
+            queue_mail(
+                "refused",
+                email=application.email,
+                username=application.username,
+                page_language=application.page_language,
+            )
 
 
 def prune_applications() -> int:
@@ -188,6 +209,7 @@ def _create_user(
     *,
     claims: Claims | None,
     mail: str | None,
+    page_language: str,
     application: Application | None = None,
     invitation: str = "",
     federates: bool = False,
@@ -219,6 +241,8 @@ def _create_user(
                 raise _conflict(["username"])
             if claims:
                 add_identity(user, claims)
+            if page_language:
+                Preferences.objects.create(user=user, page_language=page_language)
             if mail:
                 queue_mail(mail, email=email, username=username, user_id=id)
             outbox.publish(

@@ -23,6 +23,7 @@ data:
   MEMBERS_ONLY: "off" # see docs/operations/private-site.md
   FEDERATION: "off" # see docs/operations/federation.md
   FEDERATION_MEDIA_GB: "5"
+  SITE_LANGUAGES: "en"
   TWEET_LENGTH: "280"
   SESSION_DAYS: "14"
   NUM_PROXIES: "1"

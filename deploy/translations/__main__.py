@@ -1,5 +1,30 @@
+"""The command of `make translations` and `make check-translations`."""
+
+import argparse
 import sys
 
-from deploy.translations import unmarked_words
+from django.conf.locale import LANG_INFO
+from django.utils.translation import to_language, to_locale
 
-sys.exit("\n".join(unmarked_words.find_problems()) or None)
+from deploy.translations import catalogues, faulty_entries, unmarked_words
+
+
+def read_locale(code: str) -> str:
+    if "name_local" not in LANG_INFO.get(to_language(code), {}):
+        raise argparse.ArgumentTypeError(f"Django knows no language {code!r}; try it or pt-br")
+    return to_locale(to_language(code))
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description="Checks the sources and the catalogues.")
+    parser.add_argument("--update", action="store_true", help="update the catalogues instead")
+    parser.add_argument("--add", type=read_locale, help="with --update, begin this language")
+    arguments = parser.parse_args()
+
+    if arguments.update:
+        print(*catalogues.update([arguments.add] if arguments.add else []), sep="\n")
+    checks = [faulty_entries] if arguments.update else [unmarked_words, faulty_entries]
+    sys.exit("\n".join(problem for check in checks for problem in check.find_problems()) or None)
+
+
+main()

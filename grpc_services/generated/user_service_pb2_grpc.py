@@ -137,6 +137,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableRes.FromString,
                 _registered_method=True)
+        self.GetPageLanguages = channel.unary_unary(
+                '/user_service.User/GetPageLanguages',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetPageLanguagesReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetPageLanguagesRes.FromString,
+                _registered_method=True)
         self.GetStandings = channel.unary_unary(
                 '/user_service.User/GetStandings',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetStandingsReq.SerializeToString,
@@ -394,6 +399,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetPageLanguages(self, request, context):
+        """Returns the language of each user who has chosen one for the pages; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def GetStandings(self, request, context):
         """Returns the facts that moderators need, even about suspended users; 1,000 ids at most.
         """
@@ -641,6 +653,11 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.FindDiscoverable,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableRes.SerializeToString,
+            ),
+            'GetPageLanguages': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetPageLanguages,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetPageLanguagesReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetPageLanguagesRes.SerializeToString,
             ),
             'GetStandings': grpc.unary_unary_rpc_method_handler(
                     servicer.GetStandings,
@@ -1290,6 +1307,33 @@ class User:
             '/user_service.User/FindDiscoverable',
             grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.FindDiscoverableRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetPageLanguages(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/GetPageLanguages',
+            grpc__services_dot_generated_dot_user__service__pb2.GetPageLanguagesReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.GetPageLanguagesRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -87,6 +87,8 @@ class UserStub:
     """Returns the users whose tweets may trend: discoverable, and neither locked, limited nor
     suspended.
     """
+    GetPageLanguages: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetPageLanguagesReq, _user_service_pb2.GetPageLanguagesRes]
+    """Returns the language of each user who has chosen one for the pages; 1,000 ids at most."""
     GetStandings: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]
     """Returns the facts that moderators need, even about suspended users; 1,000 ids at most."""
     Restrict: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]
@@ -188,6 +190,8 @@ class UserAsyncStub(UserStub):
     """Returns the users whose tweets may trend: discoverable, and neither locked, limited nor
     suspended.
     """
+    GetPageLanguages: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetPageLanguagesReq, _user_service_pb2.GetPageLanguagesRes]  # type: ignore[assignment]
+    """Returns the language of each user who has chosen one for the pages; 1,000 ids at most."""
     GetStandings: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]  # type: ignore[assignment]
     """Returns the facts that moderators need, even about suspended users; 1,000 ids at most."""
     Restrict: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]  # type: ignore[assignment]
@@ -406,6 +410,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         """Returns the users whose tweets may trend: discoverable, and neither locked, limited nor
         suspended.
         """
+
+    @_abc_1.abstractmethod
+    def GetPageLanguages(
+        self,
+        request: _user_service_pb2.GetPageLanguagesReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.GetPageLanguagesRes, _abc.Awaitable[_user_service_pb2.GetPageLanguagesRes]]:
+        """Returns the language of each user who has chosen one for the pages; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetStandings(

@@ -1,33 +1,43 @@
-"""The text that a device shows for a notification. A payload has less than 2,500 bytes."""
+"""The text that a device shows for a notification, in the active language.
+
+A payload has less than 2,500 bytes.
+"""
 
 import orjson
 from django.conf import settings
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop, ngettext
 
 from common.fediverse.handles import is_handle, shorten_handle
+from common.languages import current_language
 from common.limits.counts import MAX_PUSH_BODY_LENGTH
 from grpc_services.domain.constants import KINDS_WITHOUT_SENDER, mastodon_type_of
 from hydration.shapes import Json
 from notifications.models import ADDRESSED_KINDS, Subscription
 
 _TITLES = {
-    "mention": "{name} mentioned you",
-    "reply": "{name} replied to you",
-    "quote": "{name} quoted you",
-    "message": "{name} sent you a message",
-    "post": "{name} posted",
-    "like": "{name} liked your post",
-    "repost": "{name} reposted your post",
-    "follow": "{name} followed you",
-    "follow_request": "{name} asks to follow you",
-    "follow_accepted": "{name} accepted your request to follow",
-    "edited": "{name} edited a post",
-    "poll": "A poll has ended",
-    "draft_failed": "Your scheduled post was not published",
-    "moderation": "Moderators made a decision that concerns you",
-    "report": "Moderators have handled your report",
+    "mention": gettext_noop("%(name)s mentioned you"),
+    "reply": gettext_noop("%(name)s replied to you"),
+    "quote": gettext_noop("%(name)s quoted you"),
+    "message": gettext_noop("%(name)s sent you a message"),
+    "post": gettext_noop("%(name)s posted"),
+    "like": gettext_noop("%(name)s liked your post"),
+    "repost": gettext_noop("%(name)s reposted your post"),
+    "follow": gettext_noop("%(name)s followed you"),
+    "follow_request": gettext_noop("%(name)s asks to follow you"),
+    "follow_accepted": gettext_noop("%(name)s accepted your request to follow"),
+    "edited": gettext_noop("%(name)s edited a post"),
+    "poll": gettext_noop("A poll has ended"),
+    "draft_failed": gettext_noop("Your scheduled post was not published"),
+    "moderation": gettext_noop("Moderators made a decision that concerns you"),
+    "report": gettext_noop("Moderators have handled your report"),
 }
-_GROUP_MESSAGE_TITLE = "{name} wrote to your group"
-_ATTACHMENTS = {"image": "An image", "video": "A video", "gif": "A GIF"}
+_GROUP_MESSAGE_TITLE = gettext_noop("%(name)s wrote to your group")
+_ATTACHMENTS = {
+    "image": gettext_noop("An image"),
+    "video": gettext_noop("A video"),
+    "gif": gettext_noop("A GIF"),
+}
 _PAGES = {
     "follow_request": "/requests",
     "draft_failed": "/drafts",
@@ -76,7 +86,7 @@ def for_app(notification: Json, subscription: Subscription, token: str) -> bytes
         "access_token": token,
         "notification_id": int(notification["app_id"]),
         "notification_type": mastodon_type_of(notification),
-        "preferred_locale": "en",
+        "preferred_locale": current_language(),
     }
     return orjson.dumps(fields | _describe(notification, subscription))
 
@@ -91,7 +101,7 @@ def _describe(notification: Json, subscription: Subscription) -> Json:
         body = f"{body[: MAX_PUSH_BODY_LENGTH - 1]}…"
     return {
         "icon": site_of(subscription) + (actor["avatar_url"] or f"/avatars/{actor['id']}.png"),
-        "title": _find_title(notification).format(name=name),
+        "title": _(_find_title(notification)) % {"name": name},
         "body": body,
     }
 
@@ -111,17 +121,19 @@ def _preview(tweet: Json) -> str:
     if tweet.get("filtered"):
         return ""
     if tweet["content_warning"]:
-        return f"Content warning: {tweet['content_warning']}"
+        return _("Content warning: %(warning)s") % {"warning": tweet["content_warning"]}
     if tweet["sensitive"] and not tweet["media"]:
-        return "Content warning: Sensitive"
+        return _("Content warning: Sensitive")
     return str(tweet["content"]) or _name_attachments(tweet["media"])
 
 
 def _name_attachments(media: list[Json]) -> str:
     """Describes attachments without their alt texts, which may describe a sensitive image."""
-    if len(media) > 1:
-        return f"{len(media)} attachments"
-    return _ATTACHMENTS[media[0]["kind"]] if media else ""
+    count = len(media)
+    if count > 1:
+        return ngettext("%(num)s attachment", "%(num)s attachments", count) % {"num": count}
+    kind = media[0]["kind"] if media else ""
+    return _(_ATTACHMENTS[kind]) if kind else ""
 
 
 def _find_page(notification: Json) -> str:

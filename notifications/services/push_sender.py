@@ -11,12 +11,13 @@ from typing import NamedTuple
 import orjson
 from django.conf import settings
 from django.db.models import QuerySet
-from django.utils import timezone
+from django.utils import timezone, translation
 
 from common.ids import created_at
 from common.observability.metrics import PUSH_LAG, PUSHES
 from common.outgoing import client as outgoing
 from grpc_services.clients import accounts
+from grpc_services.clients.languages import get_page_languages
 from grpc_services.clients.tweets import ThreadMute, find_thread_mutes
 from hydration.shapes import Json
 from hydration.visibility import NO_RELATION, is_listed
@@ -122,6 +123,7 @@ def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes, str]]:
     )
     notifications = {id: orjson.loads(json) for id, json in json_by_id.items()}
     muted_ids = _find_muted(pushes, notifications) | _find_from_hidden(pushes, notifications)
+    languages = get_page_languages({push.user_id for push in pushes})
     cutoff = timezone.now() - TTL
     for push in pushes:
         subscription = subscriptions.get(push.subscription_id)
@@ -134,7 +136,9 @@ def _prepare(pushes: Sequence[Push]) -> Iterator[tuple[_Request, bytes, str]]:
             or created_at(push.notification_id) < cutoff
         ):
             continue
-        if payload := _write_payload(notification, subscription):
+        with translation.override(languages[push.user_id]):
+            payload = _write_payload(notification, subscription)
+        if payload:
             yield _Request(push, subscription), payload, payloads.tag_of(notification)
         else:
             ended_ids.add(subscription.id)

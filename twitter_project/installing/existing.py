@@ -29,6 +29,8 @@ _MULTI_PROCESS_VARIABLES = re.compile(r"RABBITMQ_URL|SERVICES|[A-Z]+_GRPC")
 # If these are set only in the shell, the systemd service does not get them, and looks for its data
 # on other servers than `init` used.
 _OTHER_SERVER_VARIABLES = re.compile(r"ELASTICSEARCH_URL|[A-Z]+_DATABASE_URL")
+# `init` leaves a variable out of `.env` if its flag has this value.
+_UNSET_VALUES = {"EMAIL_URL": NO_MAIL, "SITE_LANGUAGES": "en"}
 
 
 def check_owner(folder: Path) -> None:
@@ -72,7 +74,7 @@ def check_env_file(file: Path, file_variables: Mapping[str, str], questions: Que
         )
     for flag, name in VARIABLE_BY_FLAG.items():
         flag_value = questions.find_flag(flag)
-        stored_value = file_variables.get(name, NO_MAIL if name == "EMAIL_URL" else "")
+        stored_value = file_variables.get(name, _UNSET_VALUES.get(name, ""))
         if flag_value is not None and _simplify(str(flag_value)) != _simplify(stored_value):
             raise _differs(flag, name, file)
     is_members_only = is_on(file_variables.get("MEMBERS_ONLY", ""))

@@ -13,6 +13,7 @@ from twitter_project import env_file, folders
 from twitter_project.installing.questions import Questions
 from twitter_project.settings import local_keys
 from twitter_project.settings.addresses import SMTP_PORTS, check_url
+from twitter_project.settings.languages import list_available_languages, read_languages
 from upkeep.program import COMPOSE_VARIABLES
 
 PRODUCTION_SETTINGS = "twitter_project.settings.prod"
@@ -22,6 +23,7 @@ DEFAULT_URLS = {"DATABASE_URL": "postgres:///microblog", "REDIS_URL": "redis://1
 VARIABLE_BY_FLAG = {
     "--domain": "ALLOWED_HOSTS",
     "--site-name": "SITE_NAME",
+    "--languages": "SITE_LANGUAGES",
     "--email-url": "EMAIL_URL",
     "--email-from": "EMAIL_FROM",
     "--database-url": "DATABASE_URL",
@@ -50,6 +52,7 @@ def ask(questions: Questions) -> dict[str, str]:
         "SINGLE_PROCESS": "on",
         "ALLOWED_HOSTS": domain,
         "SITE_NAME": questions.ask("--site-name", "Name of the site", _check_name, domain),
+        **_ask_for_languages(questions),
         **_ask_for_audience(questions, domain),
         "REGISTRATION": "closed",
         "LINK_PREVIEWS": "on",
@@ -82,6 +85,24 @@ def _check_name(name: str, value: str) -> str:
         raise ImproperlyConfigured(f"{name}: must be one line of text in UTF-8")
     env_file.render({name: value})  # raises for a value that the file can't hold
     return value.strip()
+
+
+def _ask_for_languages(questions: Questions) -> dict[str, str]:
+    has_flag = questions.find_flag("--languages") is not None
+    variable = questions.environment.get("SITE_LANGUAGES")
+    if variable and not has_flag:
+        return {"SITE_LANGUAGES": _check_languages("SITE_LANGUAGES", variable)}
+    if _is_script(questions) and not has_flag:
+        return {}
+    choices = ",".join(list_available_languages())
+    question = f"Languages of the pages, with the main one first; choose from {choices}"
+    codes = questions.ask("--languages", question, _check_languages, "en")
+    return {} if codes == "en" else {"SITE_LANGUAGES": codes}
+
+
+def _check_languages(name: str, value: str) -> str:
+    read_languages(name, value)
+    return value
 
 
 def is_on(value: str) -> bool:

@@ -9,7 +9,7 @@ from django.utils import translation
 from django.utils.cache import patch_vary_headers
 from django.utils.translation.trans_real import parse_accept_lang_header
 
-from common.languages import default_language, is_offered
+from common.languages import default_language, has_several_languages, is_offered, serving_page_in
 from twitter_project.server.routes import Handler
 
 
@@ -24,11 +24,11 @@ class PageLanguage:
         self._get_response = get_response
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
-        if len(settings.LANGUAGES) == 1:
+        if not has_several_languages():
             return self._get_response(request)
 
         language = choose_language(request)
-        with translation.override(language):
+        with serving_page_in(language):
             response = self._get_response(request)
             if isinstance(response, SimpleTemplateResponse):
                 response.render()

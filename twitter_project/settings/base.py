@@ -11,7 +11,8 @@ from .environment import *
 from .federation import *
 from .grpc import *
 from .http import *
-from .languages import *
+from .languages import CATALOGUES_DIR as CATALOGUES_DIR
+from .languages import read_languages
 from .messaging import *
 from .observability import *
 from .outgoing import *
@@ -26,6 +27,11 @@ IS_PRODUCTION = False
 IS_SET_UP_BY_INIT = False
 USE_TZ = True
 TIME_ZONE = "UTC"
+USE_I18N = True
+# The APIs, commands and workers activate no language, so they use this one. The default language
+# of the pages, mails and pushes is the first of LANGUAGES.
+LANGUAGE_CODE = "en"
+LANGUAGES = read_languages("SITE_LANGUAGES", env.str("SITE_LANGUAGES", ""))
 FORMAT_MODULE_PATH = "twitter_project.formats"
 
 INSTALLED_APPS = [

@@ -50,6 +50,7 @@ def render_page(
         "password_login": settings.PASSWORD_LOGIN,
         "visitor": request.visitor,
         "page_language": current_language(),
+        "page_languages": settings.LANGUAGES,
         "theme": theme if theme in _THEMES else "",
         "path": request.path,
         "full_path": request.get_full_path(),

@@ -126,7 +126,8 @@ def _mail(request: ResetRequest) -> Outcome:
     else:
         kind = "sso_only" if user.has_trusted_email else "sso_only_unconfirmed"
     links = {"link": texts.make_link(user.id, user.email), "reset_link": make_link(user)}
-    return texts.send(kind, email=user.email, username=user.username, **links)
+    with texts.in_language_of(user.id):
+        return texts.send(kind, email=user.email, username=user.username, **links)
 
 
 def _queue_reclaim_links(email: str) -> None:

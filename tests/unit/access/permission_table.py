@@ -315,6 +315,7 @@ user_service.User/GetFollowing         UNAUTHENTICATED  found  none   none      
 user_service.User/GetFollowerIds       UNAUTHENTICATED  none   none   none       none
 user_service.User/GetTagFollowerIds    UNAUTHENTICATED  none   none   none       none
 user_service.User/FindFollowedTags     UNAUTHENTICATED  none   none   none       none
+user_service.User/GetPageLanguages     UNAUTHENTICATED  none   none   none       none
 user_service.User/MailUnread           UNAUTHENTICATED  none   none   none       none
 user_service.User/WarnOfDeletion       UNAUTHENTICATED  none   none   none       none
 user_service.User/GetBells             UNAUTHENTICATED  none   none   none       none

@@ -33,6 +33,7 @@ METHODS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS")
 # The routes that serve strangers, without their trailing slashes.
 OPEN_ROUTES = """
 / /login /signup /forgot /release /logout /settings /settings/theme /oauth/authorize /admin/login
+/settings/language
 /about /about/rules /about/privacy /about/contact /about/design /about/manifest.json /about/offline
 /auth/edit /auth/password/new /terms /privacy-policy /login/code /login/passkey
 /reclaim /login/sso /login/sso/back /login/sso/account /login/sso/link /login/sso/out /unsubscribe

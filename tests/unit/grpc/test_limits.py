@@ -17,6 +17,7 @@ REFUSED = {
     accounts: [
         ("GetUsers", of_users.GetUsersReq(user_ids=TEXTS)),
         ("GetUsers", of_users.GetUsersReq(usernames=TEXTS)),
+        ("GetPageLanguages", of_users.GetPageLanguagesReq(user_ids=TEXTS)),
         ("FindDiscoverable", of_users.FindDiscoverableReq(user_ids=TEXTS)),
         (
             "IncrementTweets",

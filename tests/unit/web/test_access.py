@@ -18,6 +18,7 @@ OPEN = {
     "about/rules", "about/privacy", "about/contact", "release", "unsubscribe",
     "help", "help/<slug:topic>", "reclaim", "your-data",
     "", "about", "about/design", "explore", "forgot", "login", "logout", "settings",
+    "settings/language",
     "settings/theme", "sidebar", "signup", "avatars/<int:user_id>.svg", "t/<tweet:tweet_id>",
     "tags/<str:tag>", "tags/<str:tag>/rss", "@<username:name>", "@<username:name>/replies",
     "@<username:name>/rss", "@<username:name>/followers", "@<username:name>/following",

@@ -41,6 +41,7 @@ class Command(BaseCommand):
         for flag, text in {
             "--domain": "the site's domain, such as example.com",
             "--site-name": "the name in pages and mails (the domain)",
+            "--languages": "the pages' languages, with the main one first, such as de,fr (en)",
             "--email-url": "the mail server, such as smtp+tls://USER@mail.example.com, or none",
             "--email-from": "the sender of mails (microblog@DOMAIN)",
             "--admin-username": "the first administrator's username",

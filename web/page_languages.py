@@ -1,0 +1,52 @@
+"""Keeps a reader's language in a cookie, so that pages need no query, and in their account."""
+
+from contextlib import suppress
+from datetime import timedelta
+from functools import cache
+
+from django.conf import settings
+from django.http import HttpRequest, HttpResponse
+from django.utils.translation import to_locale
+
+from accounts import operations as accounts
+from common.errors import OUTAGES, ServiceError
+from common.http.throttling import client_address
+from common.languages import has_several_languages, is_offered
+from grpc_services.people import acting
+
+_COOKIE_LIFETIME = timedelta(days=400)
+_MACHINE_COMMENT = b"# machine-translated"
+
+
+@cache
+def is_machine_translated(language: str) -> bool:
+    """Returns whether an entry of the language's catalogues still waits for a reviewer."""
+    catalogues = settings.CATALOGUES_DIR.glob(f"{to_locale(language)}/LC_MESSAGES/*.po")
+    return any(_MACHINE_COMMENT in path.read_bytes().splitlines() for path in catalogues)
+
+
+def remember(response: HttpResponse, language: str) -> None:
+    response.set_cookie(
+        settings.LANGUAGE_COOKIE_NAME,
+        language,
+        max_age=_COOKIE_LIFETIME,
+        httponly=True,
+        samesite="Lax",
+    )
+
+
+def synchronize(request: HttpRequest, response: HttpResponse, *, token: str) -> None:
+    """Gives a browser that logs in the account's language.
+
+    An account without a language gets the one that was chosen in this browser. The log-in succeeds
+    even if this fails.
+    """
+    if not has_several_languages():
+        return
+    chosen_language = request.COOKIES.get(settings.LANGUAGE_COOKIE_NAME, "")
+    with suppress(ServiceError, *OUTAGES), acting(token=token, address=client_address(request)):
+        stored_language = accounts.get_preferences().get("page_language", "")
+        if is_offered(stored_language):
+            remember(response, stored_language)
+        elif is_offered(chosen_language):
+            accounts.update_preferences(page_language=chosen_language)
