@@ -71,10 +71,28 @@ def test_a_terminal_suggests_members(
 ) -> None:
     monkeypatch.setattr("sys.stdin", StringIO(typed))
     questions = replace(
-        given(site_name="Club", email_url="none", admin_email=None), has_terminal=True
+        given(site_name="Club", languages="en", email_url="none", admin_email=None),
+        has_terminal=True,
     )
 
     assert variables.ask(questions).get("MEMBERS_ONLY") == value
+
+
+@pytest.mark.parametrize(("typed", "value"), [("\n", None), ("german\nde,fr\n", "de,fr")])
+def test_a_terminal_asks_for_the_languages(
+    typed: str, value: str | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("sys.stdin", StringIO(typed))
+    questions = given(site_name="Club", members_only=True, email_url="none", admin_email=None)
+
+    assert variables.ask(replace(questions, has_terminal=True)).get("SITE_LANGUAGES") == value
+
+
+def test_a_script_names_the_languages_by_the_flag_or_the_variable() -> None:
+    assert variables.ask(given(languages="es"))["SITE_LANGUAGES"] == "es"
+    assert variables.ask(given(SITE_LANGUAGES="fr, de"))["SITE_LANGUAGES"] == "fr, de"
+    with pytest.raises(ImproperlyConfigured, match=r"--languages: .* 'xx'; choose from en, de, "):
+        variables.ask(given(languages="de,xx"))
 
 
 def test_a_script_with_all_flags_is_not_asked_at_a_terminal() -> None:
@@ -99,7 +117,9 @@ def test_only_a_public_site_without_a_choice_is_asked_about_federation(
     choices: dict[str, str], typed: str, mode: str | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("sys.stdin", StringIO(typed))
-    questions = given(site_name="Club", email_url="none", admin_email=None, **choices)
+    questions = given(
+        site_name="Club", languages="en", email_url="none", admin_email=None, **choices
+    )
 
     assert variables.ask(replace(questions, has_terminal=True)).get("FEDERATION") == mode
 

@@ -65,7 +65,10 @@ def test_a_strangers_choice_is_kept_at_the_log_in_unless_the_account_has_one(
 
 
 def test_the_chooser_refuses_other_languages_and_other_sites(client: Client) -> None:
-    assert client.post("/settings/language", {"language": "ja"}).status_code == 422
+    response = client.post("/settings/language", {"language": "ja"}, follow=True)
+    assert translate("This site does not offer that language.") in response.text
+    assert "django_language" not in client.cookies
+
     response = client.post("/settings/language", {"language": "en", "next": "https://a.example/"})
     assert response.headers["Location"] == "/settings"
 
