@@ -9,6 +9,7 @@ from typing import Final
 from django.db import models
 from django.db.models import Q
 from django.utils import timezone
+from django.utils.translation import gettext_noop
 
 from common import ids
 from common.fediverse.handles import MAX_HANDLE_LENGTH
@@ -17,13 +18,13 @@ MAX_TEXT_LENGTH = 1000
 
 
 class Reason(models.TextChoices):
-    SPAM = "spam", "Spam or fraud"
-    ABUSE = "abuse", "Harassment or hate"
-    VIOLENCE = "violence", "Threats or violence"
-    SENSITIVE = "sensitive", "Unmarked sexual or graphic content"
-    IMPERSONATION = "impersonation", "Pretending to be somebody else"
-    ILLEGAL = "illegal", "Illegal content"
-    OTHER = "other", "Another breach of the rules"
+    SPAM = "spam", gettext_noop("Spam or fraud")
+    ABUSE = "abuse", gettext_noop("Harassment or hate")
+    VIOLENCE = "violence", gettext_noop("Threats or violence")
+    SENSITIVE = "sensitive", gettext_noop("Unmarked sexual or graphic content")
+    IMPERSONATION = "impersonation", gettext_noop("Pretending to be somebody else")
+    ILLEGAL = "illegal", gettext_noop("Illegal content")
+    OTHER = "other", gettext_noop("Another breach of the rules")
 
 
 class Kind(models.TextChoices):

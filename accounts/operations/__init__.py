@@ -163,3 +163,4 @@ from accounts.operations.users import (
     look_up_users,
     update_profile,
 )
+from accounts.usernames import is_username

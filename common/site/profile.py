@@ -9,13 +9,14 @@ from typing import Any
 from django.conf import settings
 from django.core.cache import caches
 from django.templatetags.static import static
+from django.utils.translation import gettext_noop
 
 from common.errors import OUTAGES, ServiceError
 
 CACHE_SECONDS = 30
 DEFAULT_ACCENT = "#0b6e66"
 DEFAULT_HEADLINE = "Short texts, good company."
-DEFAULT_DESCRIPTION = (
+DEFAULT_DESCRIPTION = gettext_noop(
     "Post short texts, follow people and hashtags, and talk. "
     "In the order of time, without advertisements."
 )

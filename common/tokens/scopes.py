@@ -2,23 +2,25 @@
 
 from collections.abc import Collection
 
+from django.utils.translation import pgettext_lazy
+
 # The subscopes of `read` and `write`, with the words that the website uses for them.
 SUBJECTS = {
-    "accounts": "profile",
-    "blocks": "blocks",
-    "bookmarks": "bookmarks",
-    "collections": "collections",
-    "conversations": "chats",
-    "favourites": "likes",
-    "filters": "muted words",
-    "follows": "follows",
-    "lists": "lists",
-    "media": "uploads",
-    "mutes": "mutes",
-    "notifications": "notifications",
-    "reports": "reports",
-    "search": "searches",
-    "statuses": "posts and direct messages",
+    "accounts": pgettext_lazy("what an app may access", "profile"),
+    "blocks": pgettext_lazy("what an app may access", "blocks"),
+    "bookmarks": pgettext_lazy("what an app may access", "bookmarks"),
+    "collections": pgettext_lazy("what an app may access", "collections"),
+    "conversations": pgettext_lazy("what an app may access", "chats"),
+    "favourites": pgettext_lazy("what an app may access", "likes"),
+    "filters": pgettext_lazy("what an app may access", "muted words"),
+    "follows": pgettext_lazy("what an app may access", "follows"),
+    "lists": pgettext_lazy("what an app may access", "lists"),
+    "media": pgettext_lazy("what an app may access", "uploads"),
+    "mutes": pgettext_lazy("what an app may access", "mutes"),
+    "notifications": pgettext_lazy("what an app may access", "notifications"),
+    "reports": pgettext_lazy("what an app may access", "reports"),
+    "search": pgettext_lazy("what an app may access", "searches"),
+    "statuses": pgettext_lazy("what an app may access", "posts and direct messages"),
 }
 DEFAULT = "read"
 

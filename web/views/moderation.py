@@ -13,6 +13,8 @@ from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts import operations as accounts
 from common.errors import Invalid, NotFound, Unauthenticated, Unavailable
@@ -40,21 +42,29 @@ _TWEET_LINK_PATTERN = re.compile(r"(?:^|/)([0-9]{1,19})/?(?:[?#].*)?$")
 _CHAT_SEARCH_LIMIT = 100  # the form searches this many chats and messages for the reported user
 # The heading of each kind of action, and its consequence.
 _ACTION_TEXTS = {
-    "warn": ("You were warned", "Your account works as before."),
+    "warn": (gettext_lazy("You were warned"), gettext_lazy("Your account works as before.")),
     "sensitive": (
-        "Posts were marked as sensitive",
-        "Readers see their pictures, or the text if there are none, only after a press.",
+        gettext_lazy("Posts were marked as sensitive"),
+        gettext_lazy(
+            "Readers see their pictures, or the text if there are none, only after a press."
+        ),
     ),
     "limit": (
-        "Your account was hidden from search, trends and public lists",
-        "Your followers and visitors of your profile still see your posts.",
+        gettext_lazy("Your account was hidden from search, trends and public lists"),
+        gettext_lazy("Your followers and visitors of your profile still see your posts."),
     ),
-    "suspend": ("Your account was suspended", "Nobody sees your profile and posts."),
-    "remove": ("Posts were removed", "They cannot be restored."),
-    "remove_media": ("Pictures were removed", "They cannot be restored."),
+    "suspend": (
+        gettext_lazy("Your account was suspended"),
+        gettext_lazy("Nobody sees your profile and posts."),
+    ),
+    "remove": (gettext_lazy("Posts were removed"), gettext_lazy("They cannot be restored.")),
+    "remove_media": (
+        gettext_lazy("Pictures were removed"),
+        gettext_lazy("They cannot be restored."),
+    ),
     "remove_preview": (
-        "Link previews were removed",
-        "The posts and their links stay. New posts with these links get no preview.",
+        gettext_lazy("Link previews were removed"),
+        gettext_lazy("The posts and their links stay. New posts with these links get no preview."),
     ),
 }
 
@@ -102,7 +112,7 @@ def report(request: Request, name: str) -> HttpResponse:
         request,
         "report.html",
         save,
-        reasons=moderation.REASONS.items(),
+        reasons=_translate_reasons().items(),
         offered=_list_reportable_tweets(request, user, reported_id),
         first=reported_id,
         chosen=chosen_ids,
@@ -116,12 +126,16 @@ def report(request: Request, name: str) -> HttpResponse:
     )
 
 
+def _translate_reasons() -> dict[str, str]:
+    return {reason: _(label) for reason, label in moderation.REASONS.items()}
+
+
 def _read_link(text: str) -> list[str]:
     if not text.strip():
         return []
     if match := _TWEET_LINK_PATTERN.search(text.strip()):
         return [match[1]]
-    raise Invalid.of_field("link", "this is not the link of a post")
+    raise Invalid.of_field("link", _("this is not the link of a post"))
 
 
 def _list_reportable_tweets(
@@ -200,10 +214,10 @@ def queue(request: Request) -> HttpResponse:
     elif account.get("moderator"):
         response = _redirect_to_admin(request, is_administrator=bool(account.get("administrator")))
     elif was_moderator(request):
-        messages.info(request, "You no longer moderate this site.")
+        messages.info(request, _("You no longer moderate this site."))
         response = redirect("/home")
     else:
-        raise NotFound("there is no such page")
+        raise NotFound(_("there is no such page"))
     remember_roles(response, account)
     return response
 
@@ -233,7 +247,7 @@ def queue_count(request: Request) -> HttpResponse:
 @signed_in
 def own_reports(request: Request) -> HttpResponse:
     reports = moderation.list_reports(cursor=request.GET.get("cursor") or None)
-    return render_page(request, "own_reports.html", reasons=moderation.REASONS, **reports)
+    return render_page(request, "own_reports.html", reasons=_translate_reasons(), **reports)
 
 
 def enter_suspended(request: Request, token: str) -> HttpResponse:
@@ -294,7 +308,7 @@ def _render_decisions(
         kinds=_ACTION_TEXTS,
         posted_at=_find_posting_time,
         now=format_time(timezone.now()),
-        reasons=moderation.REASONS,
+        reasons=_translate_reasons(),
         action_id=action_id,
         text=text,
         **context,

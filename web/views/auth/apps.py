@@ -10,8 +10,11 @@ from django.http import HttpResponse, HttpResponseRedirect
 from django.shortcuts import redirect
 from django.utils.http import urlencode
 from django.utils.text import get_text_list
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts import operations as accounts
+from common.languages import in_english
 from common.tokens.scopes import SUBJECTS, covers
 from web.identities import may_be_linked
 from web.pages.decorators import View, page, signed_in
@@ -28,11 +31,15 @@ _CONTENT_SECURITY_POLICY = (
     "frame-ancestors 'none'"
 )
 _BROAD_SCOPE_TEXTS = {
-    "profile": "Read your profile",
-    "read": "Read everything that you can see, including your direct messages",
-    "write": "Post, send messages, and change your profile and everything else in your name",
-    "follow": "See and change whom you follow, block and mute",
-    "push": "Receive your notifications, with the beginning of each post or direct message",
+    "profile": gettext_lazy("Read your profile"),
+    "read": gettext_lazy("Read everything that you can see, including your direct messages"),
+    "write": gettext_lazy(
+        "Post, send messages, and change your profile and everything else in your name"
+    ),
+    "follow": gettext_lazy("See and change whom you follow, block and mute"),
+    "push": gettext_lazy(
+        "Receive your notifications, with the beginning of each post or direct message"
+    ),
 }
 # The endpoints of these scopes respond with whole tweets, which may be direct messages.
 _SCOPES_THAT_REVEAL_MESSAGES = (
@@ -85,7 +92,8 @@ def authorize(request: Request) -> HttpResponse:
             abilities=describe_scopes(app_request["scopes"]),
             destination=destination,
         )
-    decision = accounts.decide_app_request(parameters, allow="allow" in request.POST)
+    with in_english():  # the app reads the response
+        decision = accounts.decide_app_request(parameters, allow="allow" in request.POST)
     if uri in _OUT_OF_BAND_URIS:
         return _render_consent_page(
             request, app={"name": name}, is_decided=True, code=decision["code"]
@@ -110,22 +118,26 @@ def overview(request: Request) -> HttpResponse:
 @signed_in
 def remove(request: Request, app_id: int) -> HttpResponse:
     accounts.remove_app(str(app_id))
-    messages.success(request, "The app can no longer use your account.")
+    messages.success(request, _("The app can no longer use your account."))
     return redirect("/settings/apps")
 
 
 def describe_scopes(scopes: Sequence[str]) -> list[str]:
     """Returns one sentence for each kind of access. Scopes that grant nothing are omitted."""
-    sentences = [sentence for scope, sentence in _BROAD_SCOPE_TEXTS.items() if scope in scopes]
-    for kind, verb in (("read", "Read"), ("write", "Create and change")):
-        subjects: list[Any] = [
-            words for name, words in SUBJECTS.items() if f"{kind}:{name}" in scopes
-        ]
+    sentences = [str(text) for scope, text in _BROAD_SCOPE_TEXTS.items() if scope in scopes]
+    templates = {
+        # Translators: The value is a list such as "bookmarks, lists and likes".
+        "read": _("Read your %(subjects)s"),
+        # Translators: The value is a list such as "bookmarks, lists and likes".
+        "write": _("Create and change your %(subjects)s"),
+    }
+    for kind, template in templates.items():
+        subjects = [str(words) for name, words in SUBJECTS.items() if f"{kind}:{name}" in scopes]
         if subjects and kind not in scopes:
-            sentences.append(f"{verb} your {get_text_list(subjects, 'and')}")
+            sentences.append(template % {"subjects": get_text_list(subjects, _("and"))})
     shows_messages = any(covers(scopes, scope) for scope in _SCOPES_THAT_REVEAL_MESSAGES)
     if shows_messages and not covers(scopes, "read:statuses"):
-        sentences.append("Read the posts that this involves, including direct messages")
+        sentences.append(_("Read the posts that this involves, including direct messages"))
     return sentences
 
 
@@ -134,7 +146,7 @@ def _format_redirect_uri(uri: str) -> str:
 
     Any `user@` prefix is removed, because it could disguise the real host.
     """
-    scheme, _, rest = uri.partition("://")
+    scheme, _separator, rest = uri.partition("://")
     if scheme.lower() not in ("http", "https"):
         return uri
     return (

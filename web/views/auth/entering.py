@@ -8,6 +8,7 @@ from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import ServiceError
@@ -91,7 +92,8 @@ def proceed(request: Request, outcome: Json, intent: Intent) -> HttpResponse:
         return enter_suspended(request, token)
     if outcome.get("by_recovery_code"):
         messages.success(
-            request, "That recovery code is used up. If you lost a device, replace it in Settings."
+            request,
+            _("That recovery code is used up. If you lost a device, replace it in Settings."),
         )
         return enter(request, outcome["session"], intent, "/settings/security")
     return enter(request, outcome["session"], intent)
@@ -136,4 +138,5 @@ def _follow(request: Request, name: str, *, token: str) -> None:
         with acting(token=token, address=client_address(request)):
             accounts.follow_user(name)
     except ServiceError as error:
-        messages.error(request, f"You don't follow @{name}: {error.message}.")
+        values = {"name": name, "problem": error.message}
+        messages.error(request, _("You don't follow @%(name)s: %(problem)s.") % values)

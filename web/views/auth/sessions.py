@@ -6,6 +6,7 @@ from contextlib import suppress
 from django.contrib import messages
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import ServiceError, Unauthenticated, Unavailable
@@ -27,6 +28,7 @@ from web.views.auth.entering import (
     step_cookie_name,
     welcome,
 )
+from web.views.auth.refusals import build_refusal_context
 from web.views.moderation import enter_suspended
 from web.visitors import Request, has_logged_out, sign_in, sign_out
 
@@ -87,11 +89,10 @@ def second_step(request: Request) -> HttpResponse:
         response = proceed(request, outcome, read_intent(request))
     except ServiceError as error:
         if "secret" not in error.fields:
-            errors = errors_by_field(error)
-            return render_page(request, "login_code.html", status=422, errors=errors, **context)
+            return render_page(request, "login_code.html", **context | build_refusal_context(error))
         if request.visitor and request.method != "POST":  # they went back after the log-in
             return redirect("/home")
-        messages.error(request, "Your log-in has expired. Begin again.")
+        messages.error(request, _("Your log-in has expired. Begin again."))
         response = redirect(f"/login{context['login_query']}")
     response.delete_cookie(step_cookie_name(request))
     return response
@@ -137,7 +138,7 @@ def _choose_password(request: Request, link: str) -> HttpResponse:
             new_password = request.POST.get("new_password", "")
             session = accounts.reset_password(link, new_password, **read_proof(request))
         except ServiceError as error:
-            context |= {"status": 422, "errors": errors_by_field(error)}
+            context |= build_refusal_context(error)
         else:
             response = redirect("/home")
             sign_in(request, response, session)
@@ -168,9 +169,8 @@ def _handle_login_form(
         return submit(request, **values)
     except ServiceError as error:
         values["password"] = ""
-        return render_page(
-            request, template, status=422, errors=errors_by_field(error), **context, **values
-        )
+        context |= build_refusal_context(error, values.get("username", ""))
+        return render_page(request, template, **context | values)
 
 
 def _register(request: Request, **values: str) -> HttpResponse:

@@ -10,6 +10,7 @@ from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.utils.text import capfirst
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, ServiceError, Unauthenticated
@@ -17,7 +18,6 @@ from common.http.waiting import PROVIDER_SLOTS
 from hydration.shapes import Json
 from web.identities import find_identity
 from web.pages.decorators import View, page
-from web.pages.errors import errors_by_field
 from web.pages.redirects import redirect_within_site
 from web.pages.rendering import render_page
 from web.views.auth.apps import keeps_opener
@@ -33,6 +33,7 @@ from web.views.auth.entering import (
     remember_intent,
     welcome,
 )
+from web.views.auth.refusals import build_refusal_context, translate_message
 from web.visitors import LOGGED_OUT_COOKIE, Request, cookie_name, discard_session, has_logged_out
 
 _CALLBACK_PARAMETERS = ("state", "code", "error", "error_description")
@@ -85,8 +86,8 @@ def callback(request: Request) -> HttpResponse:
             outcome = finish(secret=secret, **query)
     except Invalid as error:
         if request.visitor and "state" in error.fields:  # they were slow, or went back
-            name = request.visitor.username
-            messages.info(request, f"That page has expired. You are still logged in as @{name}.")
+            message = _("That page has expired. You are still logged in as @%(name)s.")
+            messages.info(request, message % {"name": request.visitor.username})
             return redirect_within_site(request, intent.get("next"), "/home")
         response = _start_over(request, error.message, intent)
         # A provider that refuses to ask again must lock nobody out. But if the person has only
@@ -95,7 +96,7 @@ def callback(request: Request) -> HttpResponse:
             response.delete_cookie(LOGGED_OUT_COOKIE)
         return response
     except Forbidden as error:
-        return _start_over(request, error.message, intent | {"left": "1"})
+        return _start_over(request, translate_message(error), intent | {"left": "1"})
     except Unauthenticated:
         if not request.visitor:
             raise
@@ -107,7 +108,7 @@ def callback(request: Request) -> HttpResponse:
 
 def _finish_renewal(request: Request, intent: Intent) -> HttpResponse:
     if "next" not in intent:
-        messages.success(request, "Your log-in is renewed.")
+        messages.success(request, _("Your log-in is renewed."))
     return redirect_within_site(request, intent.get("next"), "/home")
 
 
@@ -125,7 +126,7 @@ def choose_account(request: Request) -> HttpResponse:
     try:
         context["person"] = accounts.read_new_identity(secret)
         if request.POST.get("subject") not in (None, context["person"]["subject"]):
-            messages.error(request, "Somebody else has logged in since. Nothing was changed.")
+            messages.error(request, _("Somebody else has logged in since. Nothing was changed."))
             return redirect(request.path + context["login_query"])
         if request.method == "POST":
             return _link(request, secret) if context["is_linking"] else _register(request, secret)
@@ -134,7 +135,7 @@ def choose_account(request: Request) -> HttpResponse:
             return _leave_ended_step(request)
         if "person" not in context:
             raise
-        context |= {"status": 422, "errors": errors_by_field(error)}
+        context |= build_refusal_context(error, request.POST.get("username", ""))
     return render_page(request, "login_account.html", **context)
 
 
@@ -142,7 +143,8 @@ def choose_account(request: Request) -> HttpResponse:
 def link_by_mail(request: Request) -> HttpResponse:
     """Serves the mailed link. A GET only asks, because mail scanners open links automatically."""
     if request.visitor and request.method != "POST" and find_identity().get("is_linked"):
-        messages.info(request, f"@{request.visitor.username} is linked already.")
+        message = _("@%(name)s is linked already.") % {"name": request.visitor.username}
+        messages.info(request, message)
         return redirect("/home")
     secret, link = (
         read_step_secret(request),
@@ -158,7 +160,7 @@ def link_by_mail(request: Request) -> HttpResponse:
         if "person" not in context and "secret" not in error.fields:
             raise
         if request.method == "POST":
-            context |= {"status": 422, "errors": errors_by_field(error)}
+            context |= build_refusal_context(error)
     return render_page(request, "login_link.html", **context)
 
 
@@ -170,13 +172,14 @@ def log_out_at_provider(request: Request) -> HttpResponse:
     except Invalid as error:
         return _start_over(request, error.message, read_intent(request))
     if not url:
-        advice = f"to log out of {settings.OIDC_NAME}, open its own site"
-        return _start_over(request, advice, read_intent(request))
+        advice = _("to log out of %(provider)s, open its own site")
+        return _start_over(request, advice % {"provider": settings.OIDC_NAME}, read_intent(request))
     return redirect(url)
 
 
 def _busy_error() -> Invalid:
-    return Invalid(f"{settings.OIDC_NAME} is responding slowly; try again in a minute")
+    message = _("%(provider)s is responding slowly; try again in a minute")
+    return Invalid(message % {"provider": settings.OIDC_NAME})
 
 
 def _register(request: Request, secret: str) -> HttpResponse:
@@ -195,7 +198,7 @@ def _leave_ended_step(request: Request) -> HttpResponse:
     if request.visitor and request.method != "POST":  # they went back after the log-in
         return redirect("/home")
     return _start_over(
-        request, "your log-in has expired; begin again", _read_intent_and_invitation(request)
+        request, _("your log-in has expired; begin again"), _read_intent_and_invitation(request)
     )
 
 

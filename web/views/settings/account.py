@@ -8,6 +8,8 @@ from itertools import zip_longest
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import operations as accounts
 from common.errors import OUTAGES, Invalid, NotFound, ServiceError
@@ -35,16 +37,10 @@ from web.visitors import (
     sign_out,
 )
 
-_THEMES = {"": "Same as the device", "light": "Light", "dark": "Dark"}
-_LOGIN_METHODS = {
-    "password": "Logged in with the password",  # pragma: allowlist secret
-    "registration": "Created the account",
-    "reset_link": "Logged in by a mailed link",
-    "password_link": "Logged in by an administrator's link",  # pragma: allowlist secret
-    "sso": "Logged in through your organization",
-    "authenticator": "Logged in with the authenticator app",
-    "passkey": "Logged in with a passkey",
-    "recovery_code": "Logged in with a recovery code",
+_THEMES = {
+    "": gettext_lazy("Same as the device"),
+    "light": pgettext_lazy("colours", "Light"),
+    "dark": pgettext_lazy("colours", "Dark"),
 }
 
 
@@ -86,11 +82,11 @@ def profile(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
         images.upload(request)
         if not all(field["name"] for field in user["fields"]):
-            raise Invalid("", fields={"fields": ["give each fact a name"]})
+            raise Invalid("", fields={"fields": [_("give each fact a name")]})
         changes: Json = {key: user[key] for key in PROFILE_TEXTS}
         changes |= images.as_changes()
         accounts.update_profile(**changes | {"fields": user["fields"], "bot": user["bot"]})
-        messages.success(request, "Your profile is saved.")
+        messages.success(request, _("Your profile is saved."))
         response = redirect(f"/@{user['username']}")
         renew_avatar(response)
         return response
@@ -111,7 +107,7 @@ def privacy(request: Request) -> HttpResponse:
     if "from_home" in request.POST:  # Home asks only about sharing with other servers
         decision: Json = {"federates": _read_switch(request, "federates")}
         accounts.update_profile(**decision)
-        messages.success(request, "Your choice is saved.")
+        messages.success(request, _("Your choice is saved."))
         return redirect("/home")
 
     def save() -> HttpResponse:
@@ -125,7 +121,7 @@ def privacy(request: Request) -> HttpResponse:
         account = accounts.update_profile(**choices)["user"]
         if (discoverable := _read_switch(request, "discoverable")) is not None:
             accounts.update_preferences(discoverable=discoverable)
-        messages.success(request, "Your choice is saved.")
+        messages.success(request, _("Your choice is saved."))
         response = redirect("/settings")
         remember_defaults(response, Defaults.of(account))
         return response
@@ -156,7 +152,7 @@ def username(request: Request) -> HttpResponse:
 
     def save() -> HttpResponse:
         session = accounts.change_username(typed_name, password=request.POST.get("password"))
-        messages.success(request, f"You are now @{typed_name}.")
+        messages.success(request, _("You are now @%(name)s.") % {"name": typed_name})
         response = redirect(f"/@{typed_name}")
         discard_session(request)  # its tokens have the old name
         sign_in(request, response, session)
@@ -177,7 +173,7 @@ def password(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
         old, new = (request.POST.get(name, "") for name in ("password", "new_password"))
         change = partial(accounts.change_password, password=old, new_password=new)
-        return _leave(request, change, "Your password is changed. Log in with the new one.")
+        return _leave(request, change, _("Your password is changed. Log in with the new one."))
 
     return handle_form(
         request,
@@ -192,7 +188,7 @@ def password(request: Request) -> HttpResponse:
 def end_session(request: Request, session_id: int) -> HttpResponse:
     with suppress(NotFound):  # it has ended since the page was opened
         accounts.end_session(str(session_id))
-    messages.success(request, "That device is logged out.")
+    messages.success(request, _("That device is logged out."))
     return redirect("/settings/sessions")
 
 
@@ -202,15 +198,15 @@ def sessions(request: Request) -> HttpResponse:
     if request.method != "POST":
         listing = accounts.list_sessions(cursor=request.GET.get("cursor") or None)
         listing |= accounts.list_password_links()
-        return render_page(request, "settings_sessions.html", methods=_LOGIN_METHODS, **listing)
-    return _leave(request, accounts.end_sessions, "You are logged out everywhere.")
+        return render_page(request, "settings_sessions.html", **listing)
+    return _leave(request, accounts.end_sessions, _("You are logged out everywhere."))
 
 
 @signed_in
 def delete(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
         deletion = partial(accounts.delete_account, password=request.POST.get("password"))
-        return _leave(request, deletion, "Your account is deleted.", "/")
+        return _leave(request, deletion, _("Your account is deleted."), "/")
 
     return handle_form(
         request,

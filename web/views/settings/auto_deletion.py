@@ -7,6 +7,8 @@ from urllib.parse import urlencode
 from django.contrib import messages
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from common.errors import Invalid, Malformed, TooMany, Unavailable
 from hydration.shapes import Json
@@ -23,13 +25,13 @@ _PAGE_URL = "/settings/auto-deletion"
 _CHECKED_COOKIE = "deletion_checked"
 _CHECKED_SECONDS = 300
 _EXCEPTIONS = {
-    "keep_pinned": "Pinned posts",
-    "keep_bookmarked": "Posts that I have bookmarked",
-    "keep_messages": "Direct messages",
-    "keep_imported": "Imported posts",
-    "keep_media": "Posts with pictures or videos",
-    "keep_polls": "Polls",
-    "keep_reposts": "Reposts",
+    "keep_pinned": gettext_lazy("Pinned posts"),
+    "keep_bookmarked": gettext_lazy("Posts that I have bookmarked"),
+    "keep_messages": gettext_lazy("Direct messages"),
+    "keep_imported": gettext_lazy("Imported posts"),
+    "keep_media": gettext_lazy("Posts with pictures or videos"),
+    "keep_polls": gettext_lazy("Polls"),
+    "keep_reposts": gettext_lazy("Reposts"),
 }
 _NUMBERS = ("after_days", "keep_from_likes")
 _SUGGESTED_RULE = {"after_days": 365} | dict.fromkeys(
@@ -45,7 +47,7 @@ def overview(request: Request) -> HttpResponse:
     """
     if "off" in request.POST:
         tweets.end_auto_deletion()
-        messages.success(request, "Automatic deletion is off.")
+        messages.success(request, _("Automatic deletion is off."))
         return redirect(_PAGE_URL)
 
     form = request.POST or request.GET
@@ -60,7 +62,7 @@ def overview(request: Request) -> HttpResponse:
 
     def save() -> HttpResponse:
         tweets.set_auto_deletion(password=request.POST.get("password"), **rule)
-        messages.success(request, "Automatic deletion begins in 24 hours.")
+        messages.success(request, _("Automatic deletion begins in 24 hours."))
         response = redirect(_PAGE_URL)
         response.delete_cookie(_CHECKED_COOKIE)
         return response
@@ -84,7 +86,7 @@ def _read_rule(form: QueryDict) -> Json:
         try:
             rule[name] = int(form.get(name, "")[:12]) if form.get(name) else None
         except ValueError:
-            raise Invalid.of_field(name, "must be a whole number") from None
+            raise Invalid.of_field(name, _("must be a whole number")) from None
     return rule
 
 

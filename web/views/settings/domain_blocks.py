@@ -3,6 +3,7 @@
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import no_such
@@ -55,7 +56,7 @@ def of_person(request: Request, user_id: int) -> HttpResponse:
 def _change(request: Request, domain: str) -> None:
     if "unblock" in request.POST:
         domain = accounts.unblock_domain(request.POST["unblock"])["domain"]
-        messages.success(request, f"You unblocked {domain}.")
+        messages.success(request, _("You unblocked %(domain)s.") % {"domain": domain})
     else:
         domain = accounts.block_domain(domain)["domain"]
-        messages.success(request, f"You blocked {domain}.")
+        messages.success(request, _("You blocked %(domain)s.") % {"domain": domain})

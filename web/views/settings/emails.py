@@ -3,6 +3,7 @@
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, TooMany
@@ -21,7 +22,7 @@ def email(request: Request) -> HttpResponse:
 
     def save() -> HttpResponse:
         accounts.change_email(email=new_email, password=request.POST.get("password"))
-        messages.success(request, "A link is on its way to the new address.")
+        messages.success(request, _("A link is on its way to the new address."))
         return redirect("/settings/email")
 
     context = accounts.get_email() | {"sends_email": accounts.get_site()["sends_email"]}
@@ -37,13 +38,13 @@ def pending(request: Request) -> HttpResponse:
         return redirect("/home")
     if "cancel" in request.POST:
         accounts.cancel_email_change()
-        messages.success(request, "Your address stays as it is.")
+        messages.success(request, _("Your address stays as it is."))
         return redirect("/settings/email")
     try:
         accounts.resend_confirmation()
-        messages.success(request, "A link is on its way. It works for three days.")
+        messages.success(request, _("A link is on its way. It works for three days."))
     except TooMany:
-        messages.error(request, "We can't send another link now. Try again in 15 minutes.")
+        messages.error(request, _("We can't send another link now. Try again in 15 minutes."))
     return redirect("/settings/email")
 
 
@@ -57,9 +58,9 @@ def confirm(request: Request) -> HttpResponse:
         except Invalid as error:
             if error.fields.get("link") != [accounts.ALREADY_CONFIRMED]:
                 raise
-            messages.success(request, "Your address is already confirmed.")
+            messages.success(request, _("Your address is already confirmed."))
             return redirect("/home")
-        messages.success(request, "Your address is confirmed.")
+        messages.success(request, _("Your address is confirmed."))
         response = redirect("/home")
         end_session(request)
         sign_in(request, response, session)
@@ -78,7 +79,7 @@ def release(request: Request) -> HttpResponse:
 
     def save() -> HttpResponse:
         accounts.release_email(link=link)
-        messages.success(request, "Your address is off that account, and free for you to use.")
+        messages.success(request, _("Your address is off that account, and free for you to use."))
         return redirect("/signup")
 
     return handle_form(request, "release_email.html", save, link=link)
@@ -91,7 +92,7 @@ def reclaim(request: Request) -> HttpResponse:
 
     def save() -> HttpResponse:
         accounts.reclaim_account(link=link, new_password=request.POST.get("new_password", ""))
-        messages.success(request, "The account is yours again. Log in with your new password.")
+        messages.success(request, _("The account is yours again. Log in with your new password."))
         return redirect("/login")
 
     try:

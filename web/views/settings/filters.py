@@ -5,6 +5,8 @@ from contextlib import suppress
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts import operations as accounts
 from common.errors import Malformed, NotFound
@@ -21,10 +23,10 @@ from web.visitors import Request
 
 _PAGE_URL = "/settings/filters"
 _CONTEXT_LABELS = {
-    "home": "Home and lists",
-    "notifications": "Notifications",
-    "threads": "Threads",
-    "public": "Explore, hashtags and search",
+    "home": gettext_lazy("Home and lists"),
+    "notifications": gettext_lazy("Notifications"),
+    "threads": gettext_lazy("Threads"),
+    "public": gettext_lazy("Explore, hashtags and search"),
 }
 _DEFAULTS: Json = {"whole_word": True, "contexts": list(_CONTEXT_LABELS), "action": "hide"}
 _KEEP_DURATION = "keep"  # this choice leaves the filter's expiry time unchanged
@@ -35,8 +37,8 @@ def overview(request: Request) -> HttpResponse:
     """Lists the muted words. If opened from a tweet, it suggests that tweet's first hashtag."""
 
     def save() -> HttpResponse:
-        new_filter = accounts.create_filter(**_read_fields(request))["filter"]
-        messages.success(request, f"You muted “{new_filter['phrase']}”.")
+        phrase = accounts.create_filter(**_read_fields(request))["filter"]["phrase"]
+        messages.success(request, _("You muted “%(phrase)s”.") % {"phrase": phrase})
         return redirect_back(request, _PAGE_URL)
 
     tweet = _find_tweet(request)
@@ -60,7 +62,7 @@ def overview(request: Request) -> HttpResponse:
 def edit(request: Request, filter_id: int) -> HttpResponse:
     def save() -> HttpResponse:
         accounts.update_filter(str(filter_id), **_read_fields(request))
-        messages.success(request, "Your change is saved.")
+        messages.success(request, _("Your change is saved."))
         return redirect(_PAGE_URL)
 
     stored_filter = accounts.get_filter(str(filter_id))["filter"]
@@ -74,7 +76,7 @@ def delete(request: Request, filter_id: int) -> HttpResponse:
     with suppress(NotFound):  # the filter has already been deleted
         phrase = accounts.get_filter(str(filter_id))["filter"]["phrase"]
         accounts.delete_filter(str(filter_id))
-        messages.success(request, f"You unmuted “{phrase}”.")
+        messages.success(request, _("You unmuted “%(phrase)s”.") % {"phrase": phrase})
     return redirect(_PAGE_URL)
 
 
@@ -88,7 +90,7 @@ def _find_tweet(request: Request) -> Tweet | None:
 
 def _form_context(request: Request, stored_filter: Json) -> Json:
     """Returns the context of `filter_fields.html`."""
-    keep_option = {_KEEP_DURATION: "As before"} if stored_filter.get("until") else {}
+    keep_option = {_KEEP_DURATION: _("As before")} if stored_filter.get("until") else {}
     return {
         "form": _read_form(request) if submitted_or_saved_form(request) else stored_filter,
         "places": _CONTEXT_LABELS,
@@ -115,5 +117,5 @@ def _read_fields(request: Request) -> Json:
     if duration == _KEEP_DURATION:
         return fields
     if duration not in MUTE_DURATIONS:
-        raise Malformed.of_field("duration", "is not one of the choices")
+        raise Malformed.of_field("duration", _("is not one of the choices"))
     return fields | {"duration": int(duration or 0)}

@@ -3,6 +3,7 @@
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import Invalid
@@ -22,16 +23,16 @@ def overview(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
         if "remove" in form:
             accounts.remove_alias(form["remove"])
-            messages.success(request, "The old account is removed.")
+            messages.success(request, _("The old account is removed."))
         elif "cancel" in form:
             accounts.cancel_move()
-            messages.success(request, "People can follow this account again.")
+            messages.success(request, _("People can follow this account again."))
         elif "new_account" in form:
             accounts.move_away(_look_up(form["new_account"]), password=form.get("password"))
-            messages.success(request, "Your followers are being moved.")
+            messages.success(request, _("Your followers are being moved."))
         else:
             accounts.add_alias(_look_up(form.get("old_account", "")))
-            messages.success(request, "The old account is added. Go on with step 2.")
+            messages.success(request, _("The old account is added. Go on with step 2."))
         return redirect("/settings/move")
 
     user = accounts.get_account()["user"]
@@ -51,8 +52,10 @@ def overview(request: Request) -> HttpResponse:
 def _look_up(text: str) -> str:
     """Asks the other server even about a known person, whose aliases may just have changed."""
     if (query := federation.find_remote_query(text.strip())) is None:
-        message = "must be on another server; enter its whole handle, such as @name@example.org"
+        message = _("must be on another server; enter its whole handle, such as @name@example.org")
         raise Invalid.of_field("user_id", message)
     if user_id := federation.find_remote(query).user_id:
         return user_id
-    raise Invalid.of_field("user_id", "was not found; check the handle, or try again in a moment")
+    raise Invalid.of_field(
+        "user_id", _("was not found; check the handle, or try again in a moment")
+    )

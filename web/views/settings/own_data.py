@@ -6,6 +6,7 @@ from typing import Any, cast
 
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 
 from archives import operations as archives
 from common.errors import Forbidden, Invalid, NotFound, ServiceError, Unauthenticated
@@ -13,6 +14,7 @@ from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
 from common.limits.media import MAX_ARCHIVE_BYTES
 from common.storage import uploads
+from web.display.archive_jobs import describe_job, translate_problem
 from web.identities import find_identity
 from web.pages.decorators import signed_in
 from web.pages.errors import errors_by_field
@@ -48,7 +50,7 @@ def upload(request: Request) -> HttpResponse:
     def start() -> None:
         files = request.FILES.getlist("file")
         if not files:
-            raise Invalid.of_field("file", "is missing: choose one")
+            raise Invalid.of_field("file", _("is missing: choose one"))
         names = ("kind", "visibility")
         options: dict[str, Any] = {name: request.POST.get(name) or None for name in names}
         options["deleted_tweets"] = request.POST.get("deleted_tweets") or "skip"
@@ -66,17 +68,18 @@ def job(request: Request, job_id: int) -> HttpResponse:
         return redirect(_PAGE_URL)
     if is_partial(request):
         return _render_progress(request, str(job_id))
-    stored_job = archives.get_job(str(job_id))["job"]
+    stored_job = describe_job(archives.get_job(str(job_id))["job"])
     page = archives.list_problems(str(job_id), request.GET.get("cursor"), MAX_LIMIT)
+    problems = list(map(translate_problem, page["problems"]))
     template = "settings_job.html"
     return render_list(
-        request, template, template, cursor=page["next"], job=stored_job, problems=page["problems"]
+        request, template, template, cursor=page["next"], job=stored_job, problems=problems
     )
 
 
 def _render_progress(request: Request, job_id: str) -> HttpResponse:
     try:
-        return render_page(request, "job.html", job=archives.get_job(job_id)["job"])
+        return render_page(request, "job.html", job=describe_job(archives.get_job(job_id)["job"]))
     except NotFound:  # another tab removed the job; an error would keep this tab polling
         return HttpResponse()
 
@@ -99,7 +102,7 @@ def _render_overview(request: Request, **context: Any) -> HttpResponse:
         request,
         "settings_data.html",
         identity=find_identity(),
-        jobs=jobs,
+        jobs=list(map(describe_job, jobs)),
         deletion_rule=auto_deletion.find_rule(),
         **context,
     )

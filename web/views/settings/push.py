@@ -1,12 +1,14 @@
 """The Web Push settings of this browser. A script submits the subscription's endpoint and keys."""
 
 from collections.abc import Container
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts import operations as accounts
 from common.errors import Invalid, Malformed, NotFound, Unavailable
@@ -16,28 +18,36 @@ from web.pages.decorators import signed_in
 from web.pages.submitting import handle_form
 from web.visitors import Request
 
+if TYPE_CHECKING:
+    from django_stubs_ext import StrOrPromise
+
 _PAGE_URL = "/settings/notifications"
 
 
 class _Choice(NamedTuple):
-    words: str
+    words: "StrOrPromise"
     kinds: tuple[str, ...]
     is_default: bool = True
 
 
 _CHOICES = {
-    "messages": _Choice("Direct messages", ("message",)),
-    "mentions": _Choice("Mentions, replies and quotes", ("mention", "reply", "quote")),
-    "posts": _Choice("New posts of people whose bell you switched on", ("post",)),
-    "follows": _Choice(
-        "New followers and follow requests", ("follow", "follow_request", "follow_accepted")
+    "messages": _Choice(gettext_lazy("Direct messages"), ("message",)),
+    "mentions": _Choice(
+        gettext_lazy("Mentions, replies and quotes"), ("mention", "reply", "quote")
     ),
-    "likes": _Choice("Likes", ("like",), is_default=False),
-    "reposts": _Choice("Reposts", ("repost",), is_default=False),
-    "polls": _Choice("Polls that have ended", ("poll",), is_default=False),
-    "edits": _Choice("Edits of posts that you reposted or answered", ("edited",), is_default=False),
+    "posts": _Choice(gettext_lazy("New posts of people whose bell you switched on"), ("post",)),
+    "follows": _Choice(
+        gettext_lazy("New followers and follow requests"),
+        ("follow", "follow_request", "follow_accepted"),
+    ),
+    "likes": _Choice(gettext_lazy("Likes"), ("like",), is_default=False),
+    "reposts": _Choice(gettext_lazy("Reposts"), ("repost",), is_default=False),
+    "polls": _Choice(gettext_lazy("Polls that have ended"), ("poll",), is_default=False),
+    "edits": _Choice(
+        gettext_lazy("Edits of posts that you reposted or answered"), ("edited",), is_default=False
+    ),
     "account": _Choice(
-        "Moderators' decisions, and scheduled posts that failed",
+        gettext_lazy("Moderators' decisions, and scheduled posts that failed"),
         ("moderation", "report", "draft_failed"),
     ),
 }
@@ -50,15 +60,15 @@ def push_settings(request: Request) -> HttpResponse:
     def save() -> HttpResponse:
         if "off" in request.POST:
             notifications.unsubscribe()
-            messages.success(request, "Push notifications are off.")
+            messages.success(request, _("Push notifications are off."))
         elif request.POST.get("endpoint"):
             _subscribe(request)
-            messages.success(request, "Push notifications are on.")
+            messages.success(request, _("Push notifications are on."))
         elif subscription:
             notifications.change_subscription(_kinds_of(request.POST.getlist("choice")))
-            messages.success(request, "Your choice is saved.")
+            messages.success(request, _("Your choice is saved."))
         else:
-            raise Invalid("push notifications are off on this device: turn them on first")
+            raise Invalid(_("push notifications are off on this device: turn them on first"))
         return redirect(_PAGE_URL)
 
     if request.method == "POST":
@@ -100,7 +110,8 @@ def _subscribe(request: Request) -> None:
             site=request.build_absolute_uri("/").rstrip("/"),
         )
     except (Invalid, Malformed) as error:  # the form cannot show errors of hidden fields
-        raise Invalid(f"this browser's push service cannot be used ({error.message})") from None
+        message = _("this browser's push service cannot be used (%(problem)s)")
+        raise Invalid(message % {"problem": error.message}) from None
 
 
 def _find_subscription() -> Json | None:

@@ -9,6 +9,7 @@ from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import Conflict, Forbidden, Invalid
@@ -85,9 +86,9 @@ def add_authenticator(request: Request, factors: Json) -> HttpResponse:
     if request.method == "POST":
         try:
             result = accounts.add_authenticator(request.POST.get("code", ""))
-            return _finish_adding(request, result, "Your authenticator app is set up.")
+            return _finish_adding(request, result, _("Your authenticator app is set up."))
         except Conflict:  # the form was sent twice, or another session has begun a set-up
-            messages.error(request, "That set-up has ended. These are your current settings.")
+            messages.error(request, _("That set-up has ended. These are your current settings."))
             return redirect(_OVERVIEW_PATH)
         except Invalid as error:
             context |= {"status": 422, "errors": errors_by_field(error)}
@@ -104,7 +105,7 @@ def add_passkey(request: Request, factors: Json) -> HttpResponse:
 
     def save() -> HttpResponse:
         result = accounts.add_passkey(request.POST.get("passkey", ""), name)
-        return _finish_adding(request, result, "Your passkey is added.")
+        return _finish_adding(request, result, _("Your passkey is added."))
 
     return handle_form(request, "security_passkey.html", save, factors=factors, typed=name)
 
@@ -122,7 +123,7 @@ def passkey_options(request: Request) -> HttpResponse:
 @_confirmed
 def turn_on(request: Request, factors: Json) -> HttpResponse:
     def save() -> HttpResponse:
-        return _finish_adding(request, accounts.turn_on_two_factor(), "Two-step log-in is on.")
+        return _finish_adding(request, accounts.turn_on_two_factor(), _("Two-step log-in is on."))
 
     return handle_form(request, "security_turn_on.html", save, factors=factors)
 
@@ -139,12 +140,18 @@ def replace_codes(request: Request, factors: Json) -> HttpResponse:
 def remove_authenticator(request: Request, factors: Json) -> HttpResponse:
     if not factors["authenticator"]:
         return redirect(_OVERVIEW_PATH)
+    is_last = not factors["passkeys"]
+    if is_last:
+        summary = _("This removes your authenticator app, and turns two-step log-in off.")
+    else:
+        summary = _("This removes your authenticator app.")
     return _handle_removal(
         request,
         factors,
         accounts.remove_authenticator,
-        "your authenticator app",
-        is_last=not factors["passkeys"],
+        summary=summary,
+        success=_("You have removed your authenticator app."),
+        is_last=is_last,
     )
 
 
@@ -153,32 +160,49 @@ def remove_passkey(request: Request, factors: Json, passkey_id: int) -> HttpResp
     names = {int(passkey["id"]): passkey["name"] for passkey in factors["passkeys"]}
     if passkey_id not in names:
         return redirect(_OVERVIEW_PATH)
+    is_last = len(names) == 1 and not factors["authenticator"]
+    if is_last:
+        summary = _("This removes the passkey “%(name)s”, and turns two-step log-in off.")
+    else:
+        summary = _("This removes the passkey “%(name)s”.")
     return _handle_removal(
         request,
         factors,
         lambda: accounts.remove_passkey(str(passkey_id)),
-        f"the passkey “{names[passkey_id]}”",
-        is_last=len(names) == 1 and not factors["authenticator"],
+        summary=summary % {"name": names[passkey_id]},
+        success=_("You have removed the passkey “%(name)s”.") % {"name": names[passkey_id]},
+        is_last=is_last,
     )
 
 
 @_confirmed
 def turn_off(request: Request, factors: Json) -> HttpResponse:
     return _handle_removal(
-        request, factors, accounts.turn_off_two_factor, "all your second factors", is_last=True
+        request,
+        factors,
+        accounts.turn_off_two_factor,
+        summary=_("This removes all your second factors, and turns two-step log-in off."),
+        success=_("You have removed all your second factors."),
+        is_last=True,
     )
 
 
 def _handle_removal(
-    request: Request, factors: Json, remove: Callable[[], object], subject: str, *, is_last: bool
+    request: Request,
+    factors: Json,
+    remove: Callable[[], object],
+    *,
+    summary: str,
+    success: str,
+    is_last: bool,
 ) -> HttpResponse:
     def save() -> HttpResponse:
         remove()
-        messages.success(request, f"You have removed {subject}.")
+        messages.success(request, success)
         return redirect(_OVERVIEW_PATH)
 
     return handle_form(
-        request, "security_remove.html", save, factors=factors, subject=subject, is_last=is_last
+        request, "security_remove.html", save, factors=factors, summary=summary, is_last=is_last
     )
 
 

@@ -5,6 +5,7 @@ from functools import partial
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 from django.views.decorators.csrf import csrf_exempt
 
 from accounts import operations as accounts
@@ -21,7 +22,7 @@ from web.visitors import Request
 def save(request: Request) -> HttpResponse:
     form = request.POST
     notifications.set_mail_setting(mentions="mentions" in form, messages="messages" in form)
-    messages.success(request, "Your choice is saved.")
+    messages.success(request, _("Your choice is saved."))
     return redirect("/settings/notifications")
 
 
@@ -29,7 +30,7 @@ def save(request: Request) -> HttpResponse:
 def save_for_broadcasts(request: Request) -> HttpResponse:
     require_members_only()
     accounts.update_preferences(mails_broadcasts="broadcasts" in request.POST)
-    messages.success(request, "Your choice is saved.")
+    messages.success(request, _("Your choice is saved."))
     return redirect("/settings/notifications")
 
 

@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterable
 from contextlib import AbstractContextManager
 from datetime import datetime
+from functools import wraps
+from typing import Any
 
 from django.conf import settings
 from django.http import HttpResponse
@@ -16,6 +18,7 @@ from accounts import operations as accounts
 from common.errors import NotFound
 from common.http.throttling import client_address
 from common.ids import EPOCH
+from common.languages import in_english
 from common.times import parse_time
 from grpc_services.domain.constants import PUBLIC
 from grpc_services.people import acting
@@ -24,7 +27,7 @@ from tweets import operations as tweets
 from web.display.content import render_content
 from web.display.gallery import embeddable_media, kind_label
 from web.lookups import get_tweets
-from web.pages.decorators import page
+from web.pages.decorators import View, page
 from web.pages.rendering import render_page
 from web.templating import byline, preview, tweet_url
 from web.views.site import announcements
@@ -34,6 +37,17 @@ _TITLE_LENGTH = 80
 _NUM_ITEMS = 20
 # https://www.w3.org/TR/xml/#charsets
 _INVALID_XML_PATTERN = re.compile("[^\t\n\r -\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
+
+
+def _english(view: View) -> View:
+    """Decorates a view whose response programs read, so that it is the same for all of them."""
+
+    @wraps(view)
+    def wrapper(request: Request, **kwargs: Any) -> HttpResponse:
+        with in_english():
+            return view(request, **kwargs)
+
+    return wrapper
 
 
 @page
@@ -53,6 +67,7 @@ def robots(request: Request) -> HttpResponse:
 
 @conditional_page  # feed readers poll often, and get a 304 if nothing has changed
 @page
+@_english
 def rss(request: Request, name: str) -> HttpResponse:
     """Serves the user's newest public tweets, without reposts."""
     _require_public_site()
@@ -73,6 +88,7 @@ def rss(request: Request, name: str) -> HttpResponse:
 
 @conditional_page
 @page
+@_english
 def hashtag_rss(request: Request, tag: str) -> HttpResponse:
     _require_public_site()
     items = tweets.list_of_hashtag(tag, limit=_NUM_ITEMS, origin="local")["tweets"]

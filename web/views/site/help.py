@@ -4,6 +4,7 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.http import HttpResponse
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import OUTAGES, NotFound, ServiceError
@@ -23,7 +24,7 @@ def index(request: Request) -> HttpResponse:
 def topic(request: Request, topic: str) -> HttpResponse:
     topics = help_pages.list_topics(federates=settings.FEDERATES)
     if topic not in topics:
-        raise NotFound("there is no such help page")
+        raise NotFound(_("there is no such help page"))
     content = help_pages.render(topic, _describe_site(request))
     return render_page(request, "help_topic.html", title=topics[topic].title, content=content)
 

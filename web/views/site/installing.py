@@ -1,4 +1,4 @@
-"""The files that make the site a progressive web app. They are the same for all visitors."""
+"""The files that make the site a progressive web app. They contain nothing private."""
 
 from functools import cache
 from pathlib import Path
@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
 
 from accounts import operations as accounts
+from common.languages import current_language
 from common.site.palette import LIGHT, derive_palette
 from common.site.profile import DEFAULT_ACCENT
 
@@ -47,18 +48,22 @@ def service_worker(request: HttpRequest) -> HttpResponse:
     """Serves the service worker's script from the site's root.
 
     It cannot be a static file, because a service worker controls only the pages below its own path.
+    The script names the page's language, so that a browser installs it anew after a change of the
+    language, and then caches the offline page again.
     """
     headers = {
         "Content-Security-Policy": "default-src 'none'; connect-src 'self'; img-src 'self'",
         "Cache-Control": "no-cache",
     }
-    return HttpResponse(_read_worker(), "text/javascript; charset=utf-8", headers=headers)
+    script = _read_worker() + f"// Language: {current_language()}\n".encode()
+    return HttpResponse(script, "text/javascript; charset=utf-8", headers=headers)
 
 
 def offline(request: HttpRequest) -> HttpResponse:
     """Renders the offline page. Its CSS is inline, as the service worker caches nothing else."""
+    site = accounts.get_cached_site_profile().name
     response = render(
-        request, "web/offline.html", {"site": accounts.get_cached_site_profile().name}
+        request, "web/offline.html", {"site": site, "page_language": current_language()}
     )
     response["Content-Security-Policy"] = (
         "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; frame-ancestors 'none'"

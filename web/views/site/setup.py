@@ -5,6 +5,7 @@ from typing import NamedTuple
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import Forbidden, Unavailable
@@ -51,10 +52,13 @@ def _list_steps(is_done: dict[str, bool]) -> list[Step]:
         return reverse("admin:accounts_sitepage_add", query={"name": name})
 
     links = {
-        "profile": ("Choose a name and a logo", reverse("admin:accounts_siteprofile_changelist")),
-        "rules": ("Write the rules", page_url("rules")),
-        "contact": ("Say how to contact you", page_url("contact")),
-        "tweet": ("Write a first post", "/compose"),
-        "invitation": ("Invite somebody", reverse("admin:accounts_invitation_add")),
+        "profile": (
+            _("Choose a name and a logo"),
+            reverse("admin:accounts_siteprofile_changelist"),
+        ),
+        "rules": (_("Write the rules"), page_url("rules")),
+        "contact": (_("Say how to contact you"), page_url("contact")),
+        "tweet": (_("Write a first post"), "/compose"),
+        "invitation": (_("Invite somebody"), reverse("admin:accounts_invitation_add")),
     }
     return [Step(label, url, is_done[name]) for name, (label, url) in links.items()]

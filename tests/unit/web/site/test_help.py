@@ -117,7 +117,7 @@ def test_every_label_is_one_of_the_web_interface(member: Client, site: None, bob
     paths = ("/home", "/compose", "/settings/data", f"/@bob/{tweet.id}")
     pages = [member.get(path) for path in paths] + [Client().get("/login"), Client().get("/signup")]
     known = find_labels() | {" ".join(t.split()) for page in pages for t in read_page(page.text)}
-    known |= {f"{label} School" for label in known}
+    known |= {f"{label.removesuffix(' %(provider)s')} School" for label in known}
 
     labels = {label.text() for _, page in read_as_stranger() for label in page.css("em")}
 
