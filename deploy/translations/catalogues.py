@@ -68,12 +68,10 @@ def _create(locale: str | None) -> Catalog:
         locale=locale,
         header_comment=_HEADER_COMMENT,
         project="Microblog",
-        version="",
-        msgid_bugs_address=" ",
-        last_translator=" ",
-        language_team=" ",
         fuzzy=False,
     )
+    catalogue.version = catalogue.msgid_bugs_address = ""
+    catalogue.last_translator = catalogue.language_team = ""
     catalogue.revision_date = catalogue.creation_date
     return catalogue
 

@@ -105,7 +105,8 @@ class _TextFinder(HTMLParser):
             self._verbatim_tag = ""
 
     def handle_data(self, data: str) -> None:
-        if not self._verbatim_tag and _has_words(data):
+        text = re.sub(r'[\w-]+="[^"]*"', "", data)  # a block may hold attributes of another's tag
+        if not self._verbatim_tag and _has_words(text):
             self.problems.append((self.getpos()[0], data))
 
 
