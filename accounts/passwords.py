@@ -4,6 +4,7 @@ import unicodedata
 
 from django.contrib.auth.hashers import make_password
 from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
 
 from common.limits.passwords import MAX_LENGTH, MAX_UNNORMALIZED_LENGTH, MIN_LENGTH
 
@@ -31,4 +32,7 @@ class LengthValidator:
             raise ValidationError(self.get_help_text(), code="password_length")
 
     def get_help_text(self) -> str:
-        return f"The password must have {MIN_LENGTH} to {MAX_LENGTH} characters."
+        return _("The password must have %(minimum)s to %(limit)s characters.") % {
+            "minimum": MIN_LENGTH,
+            "limit": MAX_LENGTH,
+        }

@@ -3,11 +3,14 @@
 from collections.abc import Container, Mapping
 from typing import Protocol
 
-from django.template.defaultfilters import pluralize
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
+from accounts.login_permissions import *  # noqa: F403 callers find every rule in this module
 from accounts.move_permissions import *  # noqa: F403 callers find every rule in this module
 from accounts.role_permissions import *  # noqa: F403 callers find every rule in this module
 from common.errors import Forbidden, Invalid, Malformed, Unauthenticated, no_such
+from common.languages import format_number
 from common.permissions import Decision, Rule, may_moderate
 from common.tokens.suspension import SUSPENDED_MESSAGE
 
@@ -42,7 +45,7 @@ def register(*, registration: str, is_invited: bool = False) -> Decision:
     return (
         registration in ("open", "approval")
         or is_invited
-        or Forbidden("this site takes no new accounts")
+        or Forbidden(_("this site takes no new accounts"))
     )
 
 
@@ -50,7 +53,7 @@ def register(*, registration: str, is_invited: bool = False) -> Decision:
 def confirm_email(*, user_id: int, owner_id: int) -> Decision:
     """Allows a confirmation link only for the account for which it was mailed."""
     return user_id == owner_id or Forbidden.of_field(
-        "link", "is for another account; log in to that one"
+        "link", _("is for another account; log in to that one")
     )
 
 
@@ -73,13 +76,13 @@ def reclaim_account(*, had_old_factor: bool, may_use_password: bool) -> Decision
 @Rule
 def use_former_email(account: Account) -> Decision:
     is_member = account.is_active and not account.has_left
-    return is_member or Forbidden("this account is suspended or has left; ask an administrator")
+    return is_member or Forbidden(_("this account is suspended or has left; ask an administrator"))
 
 
 @Rule
 def get_access(account: Account) -> Decision:
     """Refuses every session, app and appeal to somebody who has left."""
-    return not account.has_left or Unauthenticated("this account has left the site")
+    return not account.has_left or Unauthenticated(_("this account has left the site"))
 
 
 @Rule
@@ -91,14 +94,14 @@ def log_in(account: Account) -> Decision:
 @Rule
 def log_in_suspended(account: Account) -> Decision:
     """Allows a suspended user to read and appeal moderators' decisions without a session."""
-    return not account.is_active or Unauthenticated("this account is not suspended; log in")
+    return not account.is_active or Unauthenticated(_("this account is not suspended; log in"))
 
 
 @Rule
 def use_account(account: Account | None) -> Decision:
     """Requires an active account. An access token can outlive its account by some minutes."""
     if account is None or not account.is_active or account.has_left:
-        return Unauthenticated("the session has ended; log in again")
+        return Unauthenticated(_("the session has ended; log in again"))
     return True
 
 
@@ -111,106 +114,7 @@ def edit_profile(account: Account | None, *, by_staff: bool) -> Decision:
 @Rule
 def confirm(*, password_is_right: bool) -> Decision:
     """Requires the password again before an irreversible action."""
-    return password_is_right or Forbidden.of_field("password", "is wrong")
-
-
-# Sessions and second factors
-
-
-@Rule
-def confirm_session(*, refusal: Unauthenticated | None) -> Decision:
-    """Requires a successful log-in. A refused one is a 403, because the session stays valid."""
-    return refusal is None or Forbidden(refusal.message, fields=refusal.fields)
-
-
-@Rule
-def act_as_confirmed(*, is_confirmed: bool) -> Decision:
-    """Requires a recent log-in, so that an unattended or stolen session can do no lasting harm."""
-    return is_confirmed or Forbidden.of_field("session", "is not confirmed; repeat your log-in")
-
-
-@Rule
-def add_factor(*, has_factor: bool, admin_needs_factor: bool, by_provider: bool) -> Decision:
-    """Keeps somebody who has only a staff password from adding the factor that opens the admin."""
-    message = "moderators and administrators get their first factor by the operator's enrol_staff"
-    return has_factor or by_provider or not admin_needs_factor or Forbidden(message)
-
-
-@Rule
-def add_one_more_passkey(*, num_passkeys: int, limit: int) -> Decision:
-    message = f"exceeds the limit of {limit} passkeys; remove one first"
-    return num_passkeys < limit or Invalid.of_field("passkey", message)
-
-
-@Rule
-def continue_to_admin(*, needs_factor: bool, has_recent_factor: bool) -> Decision:
-    """Decides whether a staff member's session on the pages also opens the admin."""
-    return has_recent_factor or not needs_factor
-
-
-# Single sign-on
-
-
-@Rule
-def register_with_password(*, password_login: bool) -> Decision:
-    return password_login or Forbidden(
-        "this site has no passwords; use single sign-on on its pages"
-    )
-
-
-@Rule
-def bypass_provider(*, password_login: bool, is_linked: bool, is_superuser: bool) -> Decision:
-    """Decides whether a password, a passkey alone or a reset link opens the account."""
-    if is_superuser or (password_login and not is_linked):
-        return True
-    return Unauthenticated("this account logs in only by single sign-on")
-
-
-@Rule
-def enter_by_provider(*, is_restricted: bool, is_member: bool) -> Decision:
-    """Applies OIDC_MEMBERS. It holds at every log-in, and no invitation overrides it."""
-    message = "the account that you used is not admitted to this site; ask an administrator"
-    return is_member or not is_restricted or Forbidden(message)
-
-
-@Rule
-def repeat_provider_login(*, user_id: int, owner_id: int | None) -> Decision:
-    """Lets only the user's own identity renew or confirm their session."""
-    return user_id == owner_id or Forbidden("that log-in belongs to another account; use your own")
-
-
-@Rule
-def link_identity(*, has_factor: bool, admin_needs_factor: bool) -> Decision:
-    """Refuses a staff password alone, because the provider's log-in could then add a factor."""
-    message = "your role needs a second factor to link the account; the operator runs enrol_staff"
-    return has_factor or not admin_needs_factor or Forbidden(message)
-
-
-@Rule
-def link_without_mail(*, is_email_verified: bool, can_mail_owner: bool) -> Decision:
-    """Decides whether a password alone links an account, which its owner could not undo."""
-    return is_email_verified or not can_mail_owner
-
-
-# Third-party apps
-
-
-@Rule
-def allow_app(*, token_epoch: int | None, epoch: int) -> Decision:
-    """Allows a user to authorize an app only with an access token of the current epoch.
-
-    A revoked access token keeps working for a few seconds, and must not create a grant in that
-    time.
-    """
-    return token_epoch == epoch or Unauthenticated("the session has ended; log in again")
-
-
-@Rule
-def register_by_app(*, registration: str, is_apps_own_token: bool) -> Decision:
-    """Requires open registration, because apps support neither approvals nor invitations."""
-    if not is_apps_own_token:
-        return Forbidden("this needs a token of the app itself, from client_credentials")
-    return registration == "open" or Forbidden("apps cannot create accounts on this site")
+    return password_is_right or Forbidden.of_field("password", _("is wrong"))
 
 
 # Other users
@@ -234,7 +138,7 @@ def see_user(*, blocked_by: bool) -> Decision:
 @Rule
 def act_on_another(*, user_id: int, target_id: int) -> Decision:
     """Keeps users from blocking, muting or writing a note about themselves."""
-    return user_id != target_id or Malformed("this is your own account; name another user")
+    return user_id != target_id or Malformed(_("this is your own account; name another user"))
 
 
 @Rule
@@ -256,14 +160,17 @@ def act_on(
 def act_across_domains(*, domain_blocking: bool, domain_blocked_by: bool) -> Decision:
     """Keeps follows and list memberships from crossing a user's block of a domain."""
     if domain_blocking:
-        return Forbidden("you block this person's server; unblock it first")
+        return Forbidden(_("you block this person's server; unblock it first"))
     return see_user.decide(blocked_by=domain_blocked_by)
 
 
 @Rule
 def block_one_more_domain(*, num_blocked: int, limit: int) -> Decision:
-    message = f"exceeds the limit of {limit:,} blocked domains; unblock one first"
-    return num_blocked < limit or Invalid.of_field("domain", message)
+    return num_blocked < limit or Invalid.of_field(
+        "domain",
+        _("exceeds the limit of %(limit)s blocked domains; unblock one first")
+        % {"limit": format_number(limit)},
+    )
 
 
 # Follows
@@ -273,19 +180,19 @@ def block_one_more_domain(*, num_blocked: int, limit: int) -> Decision:
 def follow_another(*, follower_id: int, following_id: int) -> Decision:
     if follower_id != following_id:
         return True
-    return Malformed.of_field("following_id", "is your own id; name another user")
+    return Malformed.of_field("following_id", _("is your own id; name another user"))
 
 
 @Rule
 def follow(*, blocking: bool) -> Decision:
     """Keeps users from following somebody whom they block."""
-    return not blocking or Forbidden("you block this user; unblock them first")
+    return not blocking or Forbidden(_("you block this user; unblock them first"))
 
 
 @Rule
 def follow_anew(target: Account) -> Decision:
     """Keeps the followers-only tweets of somebody who has left from new readers."""
-    return not target.has_left or Invalid.of_field("following_id", "has left the site")
+    return not target.has_left or Invalid.of_field("following_id", _("has left the site"))
 
 
 @Rule
@@ -298,7 +205,9 @@ def follow_across_servers(*, is_remote: bool, target_federates: bool) -> Decisio
 def follow_one_more(*, num_following: int, limit: int) -> Decision:
     if num_following < limit:
         return True
-    message = f"exceeds the limit of {limit:,} followed accounts; unfollow one first"
+    message = _("exceeds the limit of %(limit)s followed accounts; unfollow one first") % {
+        "limit": format_number(limit)
+    }
     return Invalid.of_field("following_id", message)
 
 
@@ -306,14 +215,18 @@ def follow_one_more(*, num_following: int, limit: int) -> Decision:
 def follow_one_more_tag(*, num_followed: int, limit: int) -> Decision:
     if num_followed < limit:
         return True
-    message = f"exceeds the limit of {limit} followed hashtags; unfollow one first"
+    message = _("exceeds the limit of %(limit)s followed hashtags; unfollow one first") % {
+        "limit": limit
+    }
     return Invalid.of_field("tag", message)
 
 
 @Rule
 def feature_one_more_tag(*, num_featured: int, limit: int) -> Decision:
-    message = f"exceeds the limit of {limit} featured hashtags; remove one first"
-    return num_featured < limit or Invalid.of_field("name", message)
+    return num_featured < limit or Invalid.of_field(
+        "name",
+        _("exceeds the limit of %(limit)s featured hashtags; remove one first") % {"limit": limit},
+    )
 
 
 # Muted words and lists. Anybody but the owner gets a 404.
@@ -326,8 +239,10 @@ def use_filter(*, user_id: int, owner_id: int | None) -> Decision:
 
 @Rule
 def mute_one_more_word(*, num_filters: int, limit: int) -> Decision:
-    message = f"exceeds the limit of {limit} muted words; unmute one first"
-    return num_filters < limit or Invalid.of_field("phrase", message)
+    return num_filters < limit or Invalid.of_field(
+        "phrase",
+        _("exceeds the limit of %(limit)s muted words; unmute one first") % {"limit": limit},
+    )
 
 
 @Rule
@@ -337,14 +252,16 @@ def use_list(*, user_id: int, owner_id: int | None) -> Decision:
 
 @Rule
 def make_one_more_list(*, num_lists: int, limit: int) -> Decision:
-    message = f"exceeds the limit of {limit} lists; delete one first"
-    return num_lists < limit or Invalid.of_field("name", message)
+    return num_lists < limit or Invalid.of_field(
+        "name", _("exceeds the limit of %(limit)s lists; delete one first") % {"limit": limit}
+    )
 
 
 @Rule
 def add_one_more_member(*, num_members: int, limit: int) -> Decision:
-    message = f"a list holds {limit} people at most; remove one first"
-    return num_members < limit or Invalid(message)
+    return num_members < limit or Invalid(
+        _("a list holds %(limit)s people at most; remove one first") % {"limit": limit}
+    )
 
 
 # Staff
@@ -352,17 +269,19 @@ def add_one_more_member(*, num_members: int, limit: int) -> Decision:
 
 @Rule
 def set_up_site(*, is_administrator: bool) -> Decision:
-    return is_administrator or Forbidden("only administrators set up the site")
+    return is_administrator or Forbidden(_("only administrators set up the site"))
 
 
 @Rule
 def count_waiting(*, is_staff: bool) -> Decision:
-    return is_staff or Forbidden("only moderators have a queue")
+    return is_staff or Forbidden(_("only moderators have a queue"))
 
 
 @Rule
 def notify_everybody(*, is_moderator: bool, is_author: bool) -> Decision:
-    return (is_moderator and is_author) or Forbidden("only moderators do this, for their own posts")
+    return (is_moderator and is_author) or Forbidden(
+        _("only moderators do this, for their own posts")
+    )
 
 
 @Rule
@@ -370,18 +289,22 @@ def manage(*, by_superuser: bool, target_is_staff: bool) -> Decision:
     """Decides whether a user may edit, suspend or restore someone else's account."""
     if may_moderate(by_superuser=by_superuser, target_is_staff=target_is_staff):
         return True
-    return Forbidden("has a role; ask an administrator")
+    return Forbidden(_("has a role; ask an administrator"))
 
 
 @Rule
 def change_membership(*, may_manage: bool) -> Decision:
     """Lets those who may suspend an account mark it as left, and readmit it."""
-    return may_manage or Forbidden("you may not change this account")
+    return may_manage or Forbidden(_("you may not change this account"))
 
 
 @Rule
 def rename(*, days_to_wait: int) -> Decision:
-    problem = (
-        f"was changed recently, and can change again in {days_to_wait} day{pluralize(days_to_wait)}"
+    if days_to_wait <= 0:
+        return True
+    problem = ngettext(
+        "was changed recently, and can change again in %(num)s day",
+        "was changed recently, and can change again in %(num)s days",
+        days_to_wait,
     )
-    return days_to_wait <= 0 or Invalid.of_field("username", problem)
+    return Invalid.of_field("username", problem % {"num": days_to_wait})

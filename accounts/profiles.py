@@ -7,16 +7,14 @@ from urllib.parse import urlsplit
 import orjson
 from django.core.exceptions import ValidationError
 from django.core.validators import URLValidator
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid
+from common.field_errors import name_field
 from common.text.invisible import breaks_line, is_invisible
 from common.text.lines import have_same_lines, in_one_line
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.domain.constants import MessagesFrom
-
-_NOT_VISIBLE_MESSAGE = "must contain a visible character"
-_BREAKS_LINE_MESSAGE = "must not contain direction marks, control characters or line breaks"
-_INVALID_URL_MESSAGE = "must be an http or https URL, such as https://example.com"
 
 _check_url = URLValidator(schemes=["http", "https"])
 
@@ -50,13 +48,13 @@ def check_profile(**changes: Unpack[Profile]) -> None:
     }
     errors = {name: error for name, texts in lines.items() if (error := _check_lines(texts))}
     if is_invisible(changes.get("bio", "")):
-        errors["bio"] = _NOT_VISIBLE_MESSAGE
+        errors["bio"] = _("must contain a visible character")
     if not is_website(changes.get("website", "")):
-        errors["website"] = _INVALID_URL_MESSAGE
+        errors["website"] = _("must be an http or https URL, such as https://example.com")
     if errors:
         name, message = next(iter(errors.items()))
         fields = {name: [message] for name, message in errors.items()}
-        raise Invalid(f"{name}: {message}", fields=fields)
+        raise Invalid(name_field(name, message), fields=fields)
 
 
 def is_unchanged(stored: object, sent: object) -> bool:
@@ -73,9 +71,9 @@ def _check_lines(texts: Iterable[str]) -> str | None:
     """Validates single-line texts, and returns the first error message."""
     for text in texts:
         if breaks_line(text):
-            return _BREAKS_LINE_MESSAGE
+            return _("must not contain direction marks, control characters or line breaks")
         if is_invisible(text):
-            return _NOT_VISIBLE_MESSAGE
+            return _("must contain a visible character")
     return None
 
 

@@ -48,6 +48,7 @@ def send(request: HttpRequest, own_jobs: Sequence[Json]) -> HttpResponseBase:
     """Sends the finished export. It does not query the database, so gateways can call it."""
     job = next((job for job in own_jobs if job["download"]), None)
     if job is None:
+        # Only programs get this error.
         raise NotFound(
             f"no export is ready: POST your password to {EXPORT_PATH}, and wait for the job"
         )

@@ -4,6 +4,9 @@ Each protocol translates them in one module: HTTP in `common.http.exceptions`, g
 `grpc_services.errors`, and events in `messaging.worker`, which retries after an outage and
 dead-letters the event after any other error. Other code catches them to respond without a service
 that is down, to show the message on an HTML page, or to skip an object that is gone.
+
+Services translate a message when they raise it. Only pages activate a language, so the APIs and the
+workers get English.
 """
 
 from collections.abc import Mapping, Sequence
@@ -11,6 +14,11 @@ from typing import Self
 
 import redis.exceptions
 from django.db import InterfaceError, OperationalError
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from common.field_errors import name_field
+from common.languages import ENGLISH, current_language
 
 FieldErrors = Mapping[str, Sequence[str]]
 
@@ -27,7 +35,7 @@ class ServiceError(Exception):
 
     @classmethod
     def of_field(cls, name: str, problem: str) -> Self:
-        return cls(f"{name}: {problem}", fields={name: [problem]})
+        return cls(name_field(name, problem), fields={name: [problem]})
 
 
 class Malformed(ServiceError):
@@ -54,9 +62,47 @@ class NotFound(ServiceError):
     code = "not_found"
 
 
+NO_SUCH_MESSAGES = {
+    "account": gettext_lazy("there is no such account"),
+    "action": gettext_lazy("there is no such action"),
+    "announcement": gettext_lazy("there is no such announcement"),
+    "app": gettext_lazy("there is no such app"),
+    "conversation": gettext_lazy("there is no such conversation"),
+    "draft": gettext_lazy("there is no such draft"),
+    "featured hashtag": gettext_lazy("there is no such featured hashtag"),
+    "file": gettext_lazy("there is no such file"),
+    "filter": gettext_lazy("there is no such filter"),
+    "hashtag": gettext_lazy("there is no such hashtag"),
+    "job": gettext_lazy("there is no such job"),
+    "list": gettext_lazy("there is no such list"),
+    "list of voters": gettext_lazy("there is no such list of voters"),
+    "look-up": gettext_lazy("there is no such look-up"),
+    "notification": gettext_lazy("there is no such notification"),
+    "passkey": gettext_lazy("there is no such passkey"),
+    "phrase in this group": gettext_lazy("there is no such phrase in this group"),
+    "poll": gettext_lazy("there is no such poll"),
+    "post": gettext_lazy("there is no such post"),
+    "provider": gettext_lazy("there is no such provider"),
+    "push subscription": gettext_lazy("there is no such push subscription"),
+    "quote": gettext_lazy("there is no such quote"),
+    "request": gettext_lazy("there is no such request"),
+    "server": gettext_lazy("there is no such server"),
+    "session": gettext_lazy("there is no such session"),
+    "subject": gettext_lazy("there is no such subject"),
+    # Translators: The English pages say "that post was deleted, or is not for you to see".
+    "tweet": gettext_lazy("there is no such tweet"),
+    "upload": gettext_lazy("there is no such upload"),
+    "user": gettext_lazy("there is no such user"),
+}
+
+
 def no_such(noun: str) -> NotFound:
-    """Returns the same error for a missing object and for an object that the viewer may not see."""
-    return NotFound(f"there is no such {noun}")
+    """Returns the same error for a missing object and for an object that the viewer may not see.
+
+    A noun that only programs get needs no entry in `NO_SUCH_MESSAGES`.
+    """
+    # Only programs get the message for an unknown noun.
+    return NotFound(str(NO_SUCH_MESSAGES.get(noun, f"there is no such {noun}")))
 
 
 class Conflict(ServiceError):
@@ -79,6 +125,17 @@ class Unavailable(ServiceError):
     """A dependency is down or not configured: the same request may succeed later."""
 
     code = "unavailable"
+
+    @classmethod
+    def of_backend(cls, detail: str) -> Self:
+        """Takes an English text, which may name a service or a server.
+
+        The APIs and the log get that text. In another language, `message` names no backend.
+        """
+        error = cls(detail)
+        if current_language() != ENGLISH:
+            error.message = _("a part of the site is down: try again in a moment")
+        return error
 
 
 class TurnedOff(Unavailable):

@@ -1,5 +1,6 @@
 """The header that lets a client retry a write safely."""
 
+from django.utils.translation import gettext as _
 from drf_spectacular.utils import OpenApiParameter
 
 from common.errors import Invalid
@@ -28,9 +29,9 @@ def key_header(on_repeat: str) -> OpenApiParameter:
 
 def check_key(key: str) -> None:
     if not (0 < len(key) <= MAX_KEY_LENGTH and key.isascii() and key.isprintable()):
-        problem = f"must be 1 to {MAX_KEY_LENGTH} printable ASCII characters"
+        problem = _("must be 1 to %(limit)s printable ASCII characters") % {"limit": MAX_KEY_LENGTH}
         raise Invalid.of_field(KEY_HEADER, problem)
 
 
 def reused_key() -> Invalid:
-    return Invalid.of_field(KEY_HEADER, "was already used for another request; send a new key")
+    return Invalid.of_field(KEY_HEADER, _("was already used for another request; send a new key"))

@@ -7,6 +7,8 @@ Rules decide what a caller may do to an object. Views' `permission_classes` and
 from collections.abc import Callable
 from typing import Generic, ParamSpec
 
+from django.utils.translation import gettext as _
+
 from common.errors import Forbidden, ServiceError
 
 Facts = ParamSpec("Facts")
@@ -37,7 +39,7 @@ class Rule(Generic[Facts]):
         if isinstance(decision, ServiceError):
             raise decision
         if decision is not True:
-            raise Forbidden("you may not do this")
+            raise Forbidden(_("you may not do this"))
 
 
 def may_moderate(*, by_superuser: bool, target_is_staff: bool) -> bool:

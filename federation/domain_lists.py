@@ -7,8 +7,11 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
+from django.utils.translation import gettext as _
+
 from common.errors import Invalid
 from common.fediverse.domains import find_domain
+from common.languages import format_number
 from common.limits.media import MEGABYTE
 from common.text.invisible import to_line
 from common.text.storable import storable
@@ -45,12 +48,12 @@ def parse_domain(text: str) -> str:
     """Returns the domain in a name, URL or handle. Raises `Invalid`."""
     name = text.strip().split("://", 1)[-1].partition("/")[0].rpartition("@")[2].partition(":")[0]
     if "*" in name:
-        raise Invalid("must not contain *; a rule covers the subdomains anyway")
+        raise Invalid(_("must not contain *; a rule covers the subdomains anyway"))
     domain = find_domain(name.strip("."))
     if domain is None:
-        raise Invalid("must be a domain, such as example.org")
+        raise Invalid(_("must be a domain, such as example.org"))
     if domain == uris.own_host():
-        raise Invalid("is the site's own domain")
+        raise Invalid(_("is the site's own domain"))
     return domain
 
 
@@ -60,12 +63,21 @@ def read(content: bytes) -> DomainList:
     problems = []
     for count, (number, cells) in enumerate(_read_lines(_decode(content))):
         if count == MAX_RULES:
-            raise Invalid(f"must have at most {MAX_RULES:,} lines")
+            raise Invalid(
+                _("must have at most %(limit)s lines") % {"limit": format_number(MAX_RULES)}
+            )
         try:
             rule = _read_rule(cells)
             rules.setdefault(rule.domain, rule)
         except Invalid as error:
-            problems.append(f"Line {number} ({to_line(cells.get('domain', '')[:80])}): {error}")
+            problems.append(
+                _("Line %(line)s (%(domain)s): %(problem)s")
+                % {
+                    "line": number,
+                    "domain": to_line(cells.get("domain", "")[:80]),
+                    "problem": error,
+                }
+            )
     return DomainList(list(rules.values()), problems)
 
 
@@ -91,18 +103,20 @@ def _read_lines(text: str) -> Iterator[tuple[int, dict[str, str]]]:
             if any(cells.values()) and not row[0].startswith("#"):
                 yield reader.line_num + (start or 0), cells
     except csv.Error:
-        raise Invalid(f"is not valid CSV at line {reader.line_num + (start or 0)}") from None
+        raise Invalid(
+            _("is not valid CSV at line %(line)s") % {"line": reader.line_num + (start or 0)}
+        ) from None
 
 
 def _read_rule(cells: Mapping[str, str]) -> DomainRule:
     domain = parse_domain(cells.get("domain", "").partition("#")[0])
     severity = _SEVERITIES.get(cells.get("severity", "").lower())
     if severity is None:
-        raise Invalid("the severity must be suspend, silence or noop")
+        raise Invalid(_("the severity must be suspend, silence or noop"))
     flags = {name: _FLAG_VALUES.get(cells.get(name, "").lower()) for name in _FLAGS}
     for name, value in flags.items():
         if value is None:
-            raise Invalid(f"{name} must be true or false")
+            raise Invalid(_("%(name)s must be true or false") % {"name": name})
     comment = _ESCAPED_FORMULA.sub(r"\1", cells.get("public_comment", ""))[:_MAX_COMMENT_LENGTH]
     return DomainRule(domain=domain, severity=severity, public_comment=comment, **flags)
 

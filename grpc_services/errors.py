@@ -70,19 +70,19 @@ def raise_translated(error: grpc.RpcError, service: str) -> NoReturn:
     status, details = error.code(), error.details()
     service_error = _decode(error.trailing_metadata() or (), details or status.name)
     if status in DOWN_CODES and not isinstance(service_error, errors.TurnedOff):
-        raise errors.Unavailable(f"{service} is down") from error
+        raise errors.Unavailable.of_backend(f"{service} is down") from error
     if service_error:
         raise service_error from error
     if status in _OVERLOADED_CODES:
-        raise errors.Unavailable(f"{service} does not answer in time") from error
+        raise errors.Unavailable.of_backend(f"{service} does not answer in time") from error
     if status is grpc.StatusCode.UNAUTHENTICATED:
         # the token of this process was refused, so the user can't fix it by signing in again
         log.error("%s refuses this process's token: compare GRPC_TOKEN_KEYS of both", service)
-        raise errors.Unavailable(f"{service} refuses this process's token") from error
+        raise errors.Unavailable.of_backend(f"{service} refuses this process's token") from error
     if status is grpc.StatusCode.UNIMPLEMENTED:
         # This happens during an upgrade. A retry may reach a server of the new version.
         log.error("%s lacks an RPC, because it runs an older version", service)
-        raise errors.Unavailable(f"{service} runs an older version") from error
+        raise errors.Unavailable.of_backend(f"{service} runs an older version") from error
     if error_class := _ERRORS.get(status):
         raise error_class(details or status.name) from error
     raise RuntimeError(f"{service} failed: {status.name} {details}") from error

@@ -1,5 +1,7 @@
 """The rules that several services check."""
 
+from django.utils.translation import gettext as _
+
 from common.errors import Forbidden, Invalid
 from common.permissions import Decision, Rule
 
@@ -8,18 +10,20 @@ from common.permissions import Decision, Rule
 def post(*, is_confirmed: bool) -> Decision:
     """Decides whether a user may post, repost or import if `REQUIRE_CONFIRMED_EMAIL` is on."""
     # The user can request a new confirmation link on the settings page.
-    problem = "confirm your e-mail address before you post; the settings send a new link"
-    return is_confirmed or Forbidden(problem)
+    return is_confirmed or Forbidden(
+        _("confirm your e-mail address before you post; the settings send a new link")
+    )
 
 
 @Rule
 def act_for_remote(*, is_remote: bool) -> Decision:
     """Keeps other servers from acting in the name of a local user."""
-    return is_remote or Forbidden("this is not a person on another server")
+    return is_remote or Forbidden(_("this is not a person on another server"))
 
 
 @Rule
 def reach_other_servers(*, federates: bool) -> Decision:
     """Requires a user's consent for an action that another server would learn of."""
-    problem = 'this person is on another server; turn on "Share with other servers" in the settings'
-    return federates or Invalid(problem)
+    return federates or Invalid(
+        _('this person is on another server; turn on "Share with other servers" in the settings')
+    )

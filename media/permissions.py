@@ -2,6 +2,8 @@
 
 from collections.abc import Container, Mapping
 
+from django.utils.translation import gettext as _
+
 from common.errors import Forbidden, Invalid, no_such
 from common.permissions import Decision, Rule
 from media.models import State
@@ -14,8 +16,9 @@ STAFF_MAY: Mapping[str, Container[str]] = {
 
 @Rule
 def upload_file(*, is_banned: bool) -> Decision:
-    problem = "was removed by a moderator, so you cannot upload it again"
-    return not is_banned or Invalid.of_field("file", problem)
+    return not is_banned or Invalid.of_field(
+        "file", _("was removed by a moderator, so you cannot upload it again")
+    )
 
 
 @Rule
@@ -30,7 +33,9 @@ def edit_alt_text_in_direct_message(*, is_under_block: bool) -> Decision:
 
     Like the message's text, it is frozen because the recipient may need it as evidence.
     """
-    return not is_under_block or Forbidden("the message with this upload can no longer be changed")
+    return not is_under_block or Forbidden(
+        _("the message with this upload can no longer be changed")
+    )
 
 
 @Rule

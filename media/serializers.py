@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 
 from common.http.multipart import FileField
@@ -16,11 +17,11 @@ class CoordinateField(serializers.FloatField):
     """Accepts JSON's numbers only."""
 
     default_error_messages = {  # noqa: RUF012
-        "required": "is required",
+        "required": gettext_lazy("is required"),
         "null": "must not be null",
-        "wrong_type": "must be a number",
-        "min_value": "must be {min_value} or more",
-        "max_value": "must be {max_value} or less",
+        "wrong_type": gettext_lazy("must be a number"),
+        "min_value": gettext_lazy("must be {min_value} or more"),
+        "max_value": gettext_lazy("must be {max_value} or less"),
     }
 
     def to_internal_value(self, data: Any) -> float:

@@ -3,6 +3,8 @@
 from collections.abc import Collection, Container, Mapping
 from dataclasses import dataclass
 
+from django.utils.translation import gettext as _
+
 from common.errors import Forbidden, Invalid
 from common.permissions import Decision, Rule, may_moderate
 from moderation.models import Kind
@@ -31,7 +33,7 @@ class Moderator:
 @Rule
 def report(*, reporter_id: int, user_id: int) -> Decision:
     return reporter_id != user_id or Invalid.of_field(
-        "user_id", "is your own id; name another user"
+        "user_id", _("is your own id; name another user")
     )
 
 
@@ -60,12 +62,15 @@ def open_messages(moderator: Moderator) -> Decision:
 def decide(moderator: Moderator, kind: str, *, user_id: int, target_is_staff: bool) -> Decision:
     """Decides whether the moderator may take, undo or uphold an action."""
     if kind == Kind.SUSPEND and moderator.id == user_id:
-        return Forbidden("you cannot suspend yourself")
+        return Forbidden(_("you cannot suspend yourself"))
     if not may_moderate(by_superuser=moderator.is_superuser, target_is_staff=target_is_staff):
-        return Forbidden("this account has a role; ask an administrator")
+        return Forbidden(_("this account has a role; ask an administrator"))
     if moderator.is_superuser:
         return True
     if kind in _REQUIRED_PERMISSIONS and _REQUIRED_PERMISSIONS[kind] not in moderator.permissions:
         permission = _REQUIRED_PERMISSIONS[kind]
-        return Forbidden(f"you lack the permission {permission}; ask an administrator")
+        return Forbidden(
+            _("you lack the permission %(permission)s; ask an administrator")
+            % {"permission": permission}
+        )
     return "moderation.change_case" in moderator.permissions

@@ -2,6 +2,7 @@
 
 from typing import Any, get_args
 
+from django.utils.translation import gettext_lazy
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
@@ -41,6 +42,7 @@ class KindsField(serializers.CharField):
     def to_internal_value(self, data: Any) -> str:
         kinds = set(str(data).split(","))
         if not kinds.issubset(KINDS):
+            # Only programs get this error.
             raise serializers.ValidationError(
                 f"must be some of {', '.join(KINDS)}, separated by commas", code="invalid"
             )
@@ -68,7 +70,7 @@ class ListQuery(GroupedQuery, MessagesQuery, BoundedQuery):
     actor_id = serializers.RegexField(
         f"^{ID_PATTERN}$",
         required=False,
-        error_messages={"invalid": "is not an id"},
+        error_messages={"invalid": gettext_lazy("is not an id")},
         help_text="only those by this user",
     )
     held = OptionField(

@@ -3,6 +3,7 @@
 from contextlib import suppress
 
 from django.core import signing
+from django.utils.translation import gettext as _
 
 from common.errors import Malformed
 from search.index import Position
@@ -49,8 +50,8 @@ def decode(
             return Position(
                 hour=hour, offset=offset, seen=tuple(seen), snapshot=snapshot, after=tuple(after)
             )
-    problem = "is not a cursor of this query"
-    raise Malformed(f"cursor: {problem}", fields={"cursor": [problem]})
+    problem = _("is not a cursor of this query")
+    raise Malformed.of_field("cursor", problem)
 
 
 def _salt(prefix: str, text: str, newest: bool, owner_id: int | None) -> str:

@@ -9,6 +9,7 @@ from typing import Any, ClassVar, Protocol, cast
 
 from django.conf import settings
 from django.utils.module_loading import import_string
+from django.utils.translation import gettext as _
 
 from common.errors import Malformed
 from common.http.pagination import Page
@@ -207,7 +208,7 @@ class Superseded(Exception):
 
 def cursor_expired_error() -> Malformed:
     """Returns the error for a position whose snapshot has expired."""
-    return Malformed.of_field("cursor", "has expired: search again")
+    return Malformed.of_field("cursor", _("has expired: search again"))
 
 
 def current_hour() -> int:

@@ -53,6 +53,7 @@ def search(
     beyond the limits on terms and brackets gets a 422.
     """
     if offset + limit > RESULT_WINDOW:
+        # Only programs get this error.
         message = f"offset + limit must be {RESULT_WINDOW} at most; use cursor instead"
         raise Invalid.of_field("offset", message)
     page = selectors.search(

@@ -3,6 +3,7 @@ from functools import cache
 from typing import Any
 from zoneinfo import available_timezones
 
+from django.utils.translation import gettext as _
 from rest_framework import serializers
 
 from common.http.pagination import LimitField, NumberField
@@ -54,7 +55,9 @@ class SearchQuery(serializers.Serializer[Any]):
 
     def validate_time_zone(self, name: str) -> str:
         if name not in _list_zones():
-            raise serializers.ValidationError("is not a time zone; use a name such as Asia/Tokyo")
+            raise serializers.ValidationError(
+                _("is not a time zone; use a name such as Asia/Tokyo")
+            )
         return name
 
 

@@ -100,7 +100,7 @@ def _with_people(rows: Sequence[ChatMember], viewer_id: int) -> Iterator[_Chat]:
     ids = {id for members in written_ids.values() for id in members} - {viewer_id}
     people = load_people(ids, viewer_id=viewer_id)
     if not ids <= people.users.keys() & people.relations.keys():
-        raise Unavailable("accounts is down: try again later")
+        raise Unavailable.of_backend("accounts is down: try again later")
     now = time.time()
     visible_ids = {id for id in ids if not people.is_gone(id)}
     unmuted_ids = {

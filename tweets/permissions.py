@@ -6,6 +6,9 @@ hidden tweet.
 
 from collections.abc import Container, Mapping
 
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
 from common.errors import Forbidden, Invalid, no_such
 from common.permissions import Decision, Rule
 from grpc_services.clients.accounts import Relation
@@ -26,7 +29,7 @@ HIDE_TRENDS_PERMISSION = "tweets.delete_tweet"
 
 @Rule
 def delete_tweet(*, user_id: int, author_id: int) -> Decision:
-    return user_id == author_id or Forbidden("only its author may delete a tweet")
+    return user_id == author_id or Forbidden(_("only its author may delete a tweet"))
 
 
 @Rule
@@ -35,20 +38,22 @@ def add_first_media(*, is_marked_by_moderator: bool) -> Decision:
 
     Otherwise the mark would hide the new media instead of the text.
     """
-    problem = "a moderator marked this text as sensitive, so you cannot add media to it"
-    return not is_marked_by_moderator or Forbidden(problem)
+    return not is_marked_by_moderator or Forbidden(
+        _("a moderator marked this text as sensitive, so you cannot add media to it")
+    )
 
 
 @Rule
 def unmark_sensitive(*, by_moderator: bool) -> Decision:
     """Lets authors clear the `sensitive` flag, unless a moderator has set it."""
-    problem = "was set by a moderator; you can appeal against that in the settings"
-    return not by_moderator or Forbidden.of_field("sensitive", problem)
+    return not by_moderator or Forbidden.of_field(
+        "sensitive", _("was set by a moderator; you can appeal against that in the settings")
+    )
 
 
 @Rule
 def edit_tweet(*, user_id: int, author_id: int) -> Decision:
-    return user_id == author_id or Forbidden("only its author may edit a tweet")
+    return user_id == author_id or Forbidden(_("only its author may edit a tweet"))
 
 
 @Rule
@@ -57,8 +62,9 @@ def edit_message(*, is_under_block: bool) -> Decision:
 
     The recipient may need the message as evidence.
     """
-    problem = "this message can no longer be changed, but you can delete it"
-    return not is_under_block or Forbidden(problem)
+    return not is_under_block or Forbidden(
+        _("this message can no longer be changed, but you can delete it")
+    )
 
 
 @Rule
@@ -80,23 +86,27 @@ def use_draft(*, user_id: int, author_id: int) -> Decision:
 
 @Rule
 def pin_tweet(*, user_id: int, author_id: int) -> Decision:
-    return user_id == author_id or Forbidden("only its author may pin a tweet")
+    return user_id == author_id or Forbidden(_("only its author may pin a tweet"))
 
 
 @Rule
 def vote(*, user_id: int, author_id: int) -> Decision:
-    return user_id != author_id or Forbidden("you cannot vote in your own poll")
+    return user_id != author_id or Forbidden(_("you cannot vote in your own poll"))
 
 
 @Rule
 def vote_from_elsewhere(*, is_remote_poll: bool, shows_voters: bool) -> Decision:
     """Lets remote people vote in our secret polls. No other server warns that a vote is public."""
-    return not (is_remote_poll or shows_voters) or Forbidden("only members may vote in this poll")
+    return not (is_remote_poll or shows_voters) or Forbidden(
+        _("only members may vote in this poll")
+    )
 
 
 @Rule
 def pin_one_more(*, num_pinned: int, limit: int) -> Decision:
-    return num_pinned < limit or Invalid(f"at most {limit} tweets can be pinned; unpin one first")
+    return num_pinned < limit or Invalid(
+        _("at most %(limit)s tweets can be pinned; unpin one first") % {"limit": limit}
+    )
 
 
 @Rule
@@ -106,13 +116,19 @@ def share_tweet(*, user_id: int, author_id: int, visibility: Visibility) -> Deci
         return True
     if user_id == author_id and visibility == FOLLOWERS:
         return True
-    return Forbidden("this tweet is not for everyone, so it can be neither reposted nor quoted")
+    return Forbidden(_("this tweet is not for everyone, so it can be neither reposted nor quoted"))
 
 
-_REPLIERS = {
-    "followers": "its author's followers and the people it mentions",
-    "following": "the people whom its author follows or mentions",
-    "mentioned": "the people whom its first tweet mentions",
+_REPLY_REFUSALS = {
+    "followers": gettext_lazy(
+        "this thread takes replies only from its author's followers and the people it mentions"
+    ),
+    "following": gettext_lazy(
+        "this thread takes replies only from the people whom its author follows or mentions"
+    ),
+    "mentioned": gettext_lazy(
+        "this thread takes replies only from the people whom its first tweet mentions"
+    ),
 }
 
 
@@ -126,12 +142,14 @@ def reply_in_thread(
     fits = {"followers": relation.following, "following": relation.followed_by}.get(policy, False)
     if (fits or is_mentioned) and not relation.is_blocked:
         return True
-    return Forbidden(f"this thread takes replies only from {_REPLIERS[policy]}")
+    return Forbidden(str(_REPLY_REFUSALS[policy]))
 
 
 @Rule
 def reply_without_first_tweet(*, is_closed: bool) -> Decision:
-    return not is_closed or Forbidden("this thread is closed, because its first tweet was deleted")
+    return not is_closed or Forbidden(
+        _("this thread is closed, because its first tweet was deleted")
+    )
 
 
 @Rule
@@ -139,15 +157,15 @@ def quote_tweet(*, policy: str, is_author: bool, relation: Relation) -> Decision
     if policy == EVERYONE or is_author:
         return True
     if policy != "followers":
-        return Forbidden("the author lets nobody quote this tweet")
+        return Forbidden(_("the author lets nobody quote this tweet"))
     is_follower = relation.following and not relation.is_blocked
-    return is_follower or Forbidden("only the author's followers may quote this tweet")
+    return is_follower or Forbidden(_("only the author's followers may quote this tweet"))
 
 
 @Rule
 def control_tweet(*, user_id: int, author_id: int) -> Decision:
     """Decides whether a user may change a tweet's policies, or detach it from a quote."""
-    return user_id == author_id or Forbidden("only its author decides about replies and quotes")
+    return user_id == author_id or Forbidden(_("only its author decides about replies and quotes"))
 
 
 @Rule

@@ -3,6 +3,7 @@ from collections.abc import Callable
 from typing import cast
 
 from django.http import HttpRequest, HttpResponseBase
+from django.utils.translation import gettext as _
 from modern_csrf.middleware import ModernCsrfViewMiddleware
 
 from common.errors import OUTAGES, Forbidden, ServiceError
@@ -11,12 +12,8 @@ from common.http.devices import describe_device
 from common.http.throttling import client_address
 from grpc_services.people import acting
 from web.forms import unsent
-from web.pages.errors import OUTAGE_ERROR, render_error
+from web.pages.errors import outage_error, render_error
 from web.visitors import Request, acting_after_upload, find_token, read_visitor
-
-_OTHER_ACCOUNT_ERROR = Forbidden(
-    "this page was opened by another account: load it again, and retry"
-)
 
 
 class Sessions:
@@ -40,7 +37,7 @@ class Sessions:
         except (ServiceError, *OUTAGES):
             token, request.is_session_unavailable = None, True
         if request.is_session_unavailable and "X-Visitor" in request.headers:
-            return render_error(request, OUTAGE_ERROR)  # the script leaves its page unchanged
+            return render_error(request, outage_error())  # the script leaves its page unchanged
         if token:
             request.visitor = read_visitor(token)
             request.viewer_id = request.visitor.id
@@ -65,7 +62,8 @@ class Sessions:
 
     def _respond(self, request: Request) -> HttpResponseBase:
         if request.method == "POST" and _is_from_other_account(request):
-            return render_error(request, _OTHER_ACCOUNT_ERROR)
+            message = _("this page was opened by another account: load it again, and retry")
+            return render_error(request, Forbidden(message))
         return self._get_response(request)
 
 

@@ -1,6 +1,11 @@
-"""Rewords the API's messages for the pages, which say "post" where the API says "tweet"."""
+"""Rewords the API's messages for the pages, which say "post" where the API says "tweet".
+
+Only English needs this, because the translations already say "post".
+"""
 
 import re
+
+from common.languages import ENGLISH, current_language
 
 _REPLACEMENTS = {
     "tweets is down": "a part of the site is down",
@@ -20,4 +25,6 @@ _PATTERN = re.compile(
 
 def reword(message: str) -> str:
     """Takes a message of a service. Never pass it a member's own text."""
+    if current_language() != ENGLISH:
+        return message
     return _PATTERN.sub(lambda match: _REPLACEMENTS.get(match[0], match[0]), message)

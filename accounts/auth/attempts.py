@@ -28,6 +28,8 @@ from datetime import timedelta
 
 from django.core.cache import cache
 from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from common.errors import Forbidden, TooMany, Unauthenticated
 from common.http.throttling import network_rate, rate_of, surrounding_network
@@ -61,12 +63,8 @@ def limit_attempts(
         return
     result = take(buckets)
     if not result.tokens:
-        minutes = math.ceil(result.wait / 60)
-        wait = f"{minutes} minutes" if minutes > 1 else "a minute"
-        guessed = "codes" if is_code else "passwords"
-        raise TooMany(
-            f"too many wrong {guessed}; try again in {wait}", retry_after=math.ceil(result.wait)
-        )
+        message = _describe_wait(math.ceil(result.wait / 60), is_code=is_code)
+        raise TooMany(message, retry_after=math.ceil(result.wait))
     try:
         yield attempt
     except _FAILURES:
@@ -82,6 +80,24 @@ def limit_attempts(
 def remember_ip_address(*, account: str, ip_address: str) -> None:
     """Records that the account has logged in from this IP address."""
     cache.set(_known_key(account.lower(), ip_address), 1, KNOWN_IP_RETENTION.total_seconds())
+
+
+def _describe_wait(minutes: int, *, is_code: bool) -> str:
+    if minutes <= 1 and is_code:
+        return _("too many wrong codes; try again in a minute")
+    if minutes <= 1:
+        return _("too many wrong passwords; try again in a minute")
+    if is_code:
+        return ngettext(
+            "too many wrong codes; try again in %(num)s minute",
+            "too many wrong codes; try again in %(num)s minutes",
+            minutes,
+        ) % {"num": minutes}
+    return ngettext(
+        "too many wrong passwords; try again in %(num)s minute",
+        "too many wrong passwords; try again in %(num)s minutes",
+        minutes,
+    ) % {"num": minutes}
 
 
 def _buckets(account: str, ip_address: str, *, is_signed_in: bool, is_code: bool) -> list[Bucket]:

@@ -18,6 +18,7 @@ from authlib.oauth2.rfc7636 import CodeChallenge
 from django.conf import settings
 from django.db.models import F
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import services
 from accounts.models import App, AppCode, User
@@ -65,7 +66,8 @@ class Consent:
             self._grant = _server.get_consent_grant(self._request)
         except OAuth2Error as error:
             raise Invalid(
-                f"the app's request is faulty: {error.description or error.error}"
+                _("the app's request is faulty: %(reason)s")
+                % {"reason": error.description or error.error}
             ) from None
         self.app: App = self._request.client.app
         self.scope: str = self._request.scope or ""
@@ -195,13 +197,15 @@ class _CodeGrant(rfc6749.AuthorizationCodeGrant[_Client, User, _Code]):
     def authenticate_user(self, authorization_code: _Code) -> User | None:
         """Consumes the code. If requests race, only the request that deletes it gets the user."""
         row = authorization_code.row
-        deleted, _ = AppCode.objects.filter(digest=row.digest).delete()
+        deleted, _counts = AppCode.objects.filter(digest=row.digest).delete()
         return row.user if deleted else None
 
     def delete_authorization_code(self, authorization_code: _Code) -> None:
         """Does nothing. Authlib calls this too late, after it has issued the token."""
 
-    def generate_token(self, user: Any = None, scope: Any = None, *_: Any, **__: Any) -> Any:
+    def generate_token(
+        self, user: Any = None, scope: Any = None, *_args: Any, **_kwargs: Any
+    ) -> Any:
         return issue_token(self.request.client.app, user, scope, self._digest_code())
 
     def _digest_code(self) -> str:
@@ -269,7 +273,9 @@ def _without_loopback_port(uri: str) -> str:
     return _LOOPBACK_PORT_PATTERN.sub(r"\1", uri)
 
 
-def _generate_token(client: _Client, user: User | None, scope: str, **_: object) -> dict[str, Any]:
+def _generate_token(
+    client: _Client, user: User | None, scope: str, **_kwargs: object
+) -> dict[str, Any]:
     return issue_token(client.app, user, scope)
 
 

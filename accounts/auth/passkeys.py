@@ -9,6 +9,7 @@ from contextlib import contextmanager
 from typing import Any, NamedTuple
 
 import webauthn
+from django.utils.translation import gettext as _
 from webauthn import helpers
 from webauthn.helpers import base64url_to_bytes, bytes_to_base64url, structs
 
@@ -73,7 +74,7 @@ def verify_creation(credential: str) -> tuple[Passkey, str]:
             require_user_verification=True,
         )
     if len(result.credential_id) > _MAX_CREDENTIAL_ID_BYTES:
-        raise Invalid.of_field("passkey", "has too long an id")
+        raise Invalid.of_field("passkey", _("has too long an id"))
     passkey = Passkey(
         host=party.host,
         credential_id=bytes_to_base64url(result.credential_id),
@@ -108,7 +109,7 @@ def verify_assertion(credential: str, passkey: Passkey, *, challenge: str) -> in
 def _get_relying_party() -> RelyingParty:
     party = find_relying_party()
     if party is None:
-        raise NotFound("this site has no passkeys")
+        raise NotFound(_("this site has no passkeys"))
     return party
 
 
@@ -118,4 +119,4 @@ def _refusing_bad_credentials() -> Iterator[None]:
     try:
         yield
     except Exception as error:
-        raise Invalid.of_field("passkey", "could not be verified; try again") from error
+        raise Invalid.of_field("passkey", _("could not be verified; try again")) from error

@@ -103,4 +103,5 @@ def latest_refresh_expiry() -> datetime:
 
 
 def invalid_token_error() -> Unauthenticated:
+    # Only programs get this error.
     return Unauthenticated("refresh: is not valid, has expired or was used; log in again")

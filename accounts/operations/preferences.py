@@ -3,6 +3,8 @@
 They cover `discoverable`, posting defaults, the read position in the feed, and featured hashtags.
 """
 
+from django.utils.translation import gettext as _
+
 from accounts import selectors, serializers, services
 from accounts.serializers.preferences import UnsubscribeBody
 from accounts.services import broadcasts
@@ -88,7 +90,7 @@ def feature_tag(caller: SignedIn, name: str) -> None:
     try:
         tag = require_hashtag(name)
     except NotFound:
-        raise Invalid.of_field("name", "is not a hashtag") from None
+        raise Invalid.of_field("name", _("is not a hashtag")) from None
     services.feature_tag(user_id=caller.viewer_id, tag=tag, name=name)
 
 

@@ -42,6 +42,7 @@ class AppBody(StrictSerializer):
 
     def validate_website(self, text: str) -> str:
         if not is_website(text):
+            # Only programs get this error.
             raise serializers.ValidationError("must be an http or https URL")
         return text
 

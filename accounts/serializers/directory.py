@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 
 from accounts.selectors.directory import ORDERS
@@ -19,7 +20,7 @@ class DirectoryQuery(serializers.Serializer[Any]):
         required=False,
         allow_blank=True,
         trim_whitespace=False,
-        error_messages={"invalid": "is not a valid cursor"},
+        error_messages={"invalid": gettext_lazy("is not a valid cursor")},
         help_text="`next` of the previous page; empty for the first page",
     )
 

@@ -2,6 +2,7 @@
 
 from typing import Any, get_args
 
+from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 
 from accounts.models.owned import MAX_PHRASE_LENGTH
@@ -45,7 +46,7 @@ class FilterBody(StrictSerializer):
         required=False,
         min_length=1,
         max_length=len(CONTEXTS),
-        error_messages={"min_length": "must name at least one place"},
+        error_messages={"min_length": gettext_lazy("must name at least one place")},
         help_text="all at first; `home` includes lists, `public` hashtags, quotes and search",
     )
     action = OptionField(

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 
 from accounts.serializers.users import OwnPeopleQuery
@@ -33,12 +34,13 @@ class ListsQuery(PageQuery):
     member_id = serializers.RegexField(
         f"^{ID_PATTERN}$",
         required=False,
-        error_messages={"invalid": "is not an id"},
+        error_messages={"invalid": gettext_lazy("is not an id")},
         help_text="only the lists with this user",
     )
 
 
 class MembersQuery(OwnPeopleQuery):
+    # Only programs get this error.
     among = serializers.RegexField(
         f"^{ID_PATTERN}(,{ID_PATTERN}){{0,{MAX_LIMIT - 1}}}$",
         required=False,

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 
 from common.http.serializers import (
@@ -43,8 +44,10 @@ class MuteBody(StrictSerializer):
         required=False,
         help_text="in seconds; without it, the mute lasts for ever",
         error_messages={
-            "min_value": "must be 1 second or more; leave it out to mute for ever",
-            "max_value": "must be ten years or less, in seconds; leave it out to mute for ever",
+            "min_value": gettext_lazy("must be 1 second or more; leave it out to mute for ever"),
+            "max_value": gettext_lazy(
+                "must be ten years or less, in seconds; leave it out to mute for ever"
+            ),
         },
     )
     notifications = FlagField(

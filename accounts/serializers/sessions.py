@@ -4,6 +4,8 @@ from typing import Any
 
 from django.conf import settings
 from django.core.validators import EmailValidator
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 
 from accounts.models import MAX_REASON_LENGTH, EmailNotice, EmailState, Intervention, Method
@@ -24,7 +26,7 @@ from hydration.shapes import UserSerializer
 MAX_CODE_LENGTH = 100
 MAX_CREDENTIAL_LENGTH = 30_000
 
-_is_email = EmailValidator("is not an e-mail address")
+_is_email = EmailValidator(gettext_lazy("is not an e-mail address"))
 
 
 class EmailField(TextField):
@@ -36,7 +38,7 @@ class EmailField(TextField):
     def to_internal_value(self, data: Any) -> str:
         text = with_ascii_domain(super().to_internal_value(data))
         if not text.isascii() or text.lower().endswith(PLACEHOLDER_DOMAIN):
-            raise serializers.ValidationError("is not an e-mail address", code="invalid")
+            raise serializers.ValidationError(_("is not an e-mail address"), code="invalid")
         _is_email(text)
         return text
 
@@ -45,12 +47,15 @@ class UsernameField(TextField):
     def to_internal_value(self, data: Any) -> str:
         text = super().to_internal_value(data)
         if is_reserved(text):
-            raise serializers.ValidationError("is reserved", code="invalid")
+            raise serializers.ValidationError(_("is reserved"), code="invalid")
         if not is_username(text):
             raise serializers.ValidationError(
-                f"must have 1 to {MAX_LENGTH} letters a-z, digits, '_', '-' or '.', begin and end "
-                f"with a letter, digit or '_', and have at most {MAX_USERNAME_DIGITS} characters "
-                "if all are digits",
+                _(
+                    "must have 1 to %(limit)s letters a-z, digits, '_', '-' or '.', "
+                    "begin and end with a letter, digit or '_', "
+                    "and have at most %(digits)s characters if all are digits"
+                )
+                % {"limit": MAX_LENGTH, "digits": MAX_USERNAME_DIGITS},
                 code="invalid",
             )
         return text

@@ -1,6 +1,7 @@
 """Checks invitations and e-mail domains."""
 
 from django.db.models import F, QuerySet
+from django.utils.translation import gettext as _
 
 from accounts.models import Invitation, RefusedDomain, User
 from accounts.selectors.invitations import is_open, is_unauthorized
@@ -48,7 +49,7 @@ def check_domain(email: str) -> None:
     labels = email.rpartition("@")[2].lower().split(".")
     domains = [".".join(labels[start:]) for start in range(len(labels))]
     if RefusedDomain.objects.filter(name__in=domains).exists():
-        raise Invalid.of_field("email", "is from a provider that this site refuses; use another")
+        raise Invalid.of_field("email", _("is from a provider that this site refuses; use another"))
 
 
 def _usable(code: str) -> QuerySet[Invitation]:
@@ -61,4 +62,4 @@ def _usable(code: str) -> QuerySet[Invitation]:
 
 
 def _invalid_invitation_error() -> Invalid:
-    return Invalid.of_field("invitation", "has expired or is used up; ask for a new one")
+    return Invalid.of_field("invitation", _("has expired or is used up; ask for a new one"))

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from django.db.models import Max, QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions
 from accounts.mail.broadcast import KIND
@@ -33,11 +34,11 @@ def get_tweet_to_broadcast(user: User, tweet_id: int) -> tweets.Tweet:
     if tweet is None:
         raise no_such("post")
     if tweet.visibility != tweets.PUBLIC:
-        raise Invalid("this post is not for all members")
+        raise Invalid(_("this post is not for all members"))
     if tweet.parent_id is not None:
-        raise Invalid("this post is a reply")
+        raise Invalid(_("this post is a reply"))
     if tweet.imported:
-        raise Invalid("this post was imported")
+        raise Invalid(_("this post was imported"))
     _require_room(tweet.id)
     return tweet
 
@@ -54,10 +55,13 @@ def start_broadcast(user: User, tweet_id: int) -> None:
 
 def _require_room(tweet_id: int) -> None:
     if Broadcast.objects.filter(tweet_id=tweet_id).exists():
-        raise Conflict("everybody has already been notified of this post")
+        raise Conflict(_("everybody has already been notified of this post"))
     recent = Broadcast.objects.filter(created_at__gt=timezone.now() - timedelta(days=1))
     if recent.count() >= MAX_PER_DAY:
-        raise Conflict(f"the site notifies everybody of {MAX_PER_DAY} posts in 24 hours at most")
+        raise Conflict(
+            _("the site notifies everybody of %(limit)s posts in 24 hours at most")
+            % {"limit": MAX_PER_DAY}
+        )
 
 
 def _select_unfinished() -> QuerySet[Broadcast]:

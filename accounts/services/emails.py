@@ -6,6 +6,8 @@ account.
 """
 
 from django.db import IntegrityError
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
 
 from accounts import permissions, selectors
 from accounts.mail import texts
@@ -26,7 +28,7 @@ from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, violates_constraint
 from common.errors import Conflict, Invalid, Unauthenticated, Unavailable, no_such
 
-ALREADY_CONFIRMED_MESSAGE = "was used before, and your address is confirmed"
+ALREADY_CONFIRMED_MESSAGE = gettext_noop("was used before, and your address is confirmed")
 
 
 def change_email(
@@ -41,13 +43,13 @@ def change_email(
     )
     _require_mail()
     if email.lower() == verified_user.email.lower():
-        raise Invalid.of_field("email", "is your present address")
+        raise Invalid.of_field("email", _("is your present address"))
     check_domain(email)
     check_mail_rate(email=email, username=verified_user.username, ip_address=ip_address)
     with atomic("accounts"):
         user = _lock(user_id)
         if user.session_epoch != verified_user.session_epoch:  # the password may have changed
-            raise Unauthenticated("the session has ended; log in again")
+            raise Unauthenticated(_("the session has ended; log in again"))
         user.new_email = email
         user.save(update_fields=["new_email"])
         _queue("confirm", user, email)
@@ -118,7 +120,7 @@ def trust_email(*, user_id: int, by_superuser: bool, maker: str) -> None:
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
         if user is None or user.email_state != EmailState.UNCONFIRMED:
-            raise Conflict("has no unconfirmed e-mail address")
+            raise Conflict(_("has no unconfirmed e-mail address"))
         permissions.manage.check(by_superuser=by_superuser, target_is_staff=user.has_privileges)
         permissions.trust_email.check(is_typed_by_staff=_was_corrected(user))
         User.objects.filter(id=user_id).update(email_state=EmailState.ASSUMED)
@@ -151,7 +153,7 @@ def correct_email(*, user_id: int, email: str, maker: User) -> None:
             raise no_such("user")
         check_correctable(user, maker=maker)
         if email.lower() == user.email.lower():
-            raise Invalid.of_field("email", "is the present address")
+            raise Invalid.of_field("email", _("is the present address"))
 
         if not user.has_trusted_email:  # a trusted mailbox still gets its waiting warnings
             QueuedMail.objects.filter(user_id=user_id).delete()
@@ -164,7 +166,7 @@ def correct_email(*, user_id: int, email: str, maker: User) -> None:
         except IntegrityError as error:
             if not violates_constraint(error, "accounts_user_email_unique"):
                 raise
-            raise Conflict.of_field("email", "is taken by another account") from None
+            raise Conflict.of_field("email", _("is taken by another account")) from None
         record_intervention(user, Intervention.CHANGED_EMAIL, maker=maker.username)
         _queue("corrected", user, email)
 
@@ -204,7 +206,7 @@ def _replace_email(user: User) -> None:
     except IntegrityError as error:
         if not violates_constraint(error, "accounts_user_email_unique"):
             raise
-        raise Conflict.of_field("link", "is for an address that another account has") from None
+        raise Conflict.of_field("link", _("is for an address that another account has")) from None
 
 
 def _awaits_confirmation(user: User) -> bool:
@@ -227,4 +229,4 @@ def _queue(kind: str, user: User, email: str) -> None:
 
 def _require_mail() -> None:
     if not texts.can_send():
-        raise Unavailable("this site sends no e-mail, so it cannot confirm an address")
+        raise Unavailable(_("this site sends no e-mail, so it cannot confirm an address"))

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import TypedDict, Unpack
 
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.models import Filter, FilterGroup
@@ -52,7 +53,7 @@ def save_filter_group(
             )
             row.title = title or row.title
             if not row.title:
-                raise Invalid.of_field("title", "is required")
+                raise Invalid.of_field("title", _("is required"))
             set_group_fields(row, group_settings)
             new_filters = _change_phrases(row, filters, phrases)
             _check_phrases(
@@ -71,7 +72,7 @@ def save_filter_group(
 def delete_filter_group(*, user_id: int, group_id: int) -> None:
     with locked_owner(user_id):
         groups = {group.row.id: group for group in selectors.list_filter_groups(user_id)}
-        _, filters = _pop_group(groups, group_id, user_id)
+        _group, filters = _pop_group(groups, group_id, user_id)
         FilterGroup.objects.filter(user_id=user_id, id=group_id).delete()
         Filter.objects.filter(id__in=[word.id for word in filters]).delete()
         publish_filters_changed([user_id])

@@ -5,6 +5,7 @@ from datetime import timedelta
 from typing import TypedDict, Unpack
 
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.models import Filter, FilterGroup
@@ -126,9 +127,9 @@ def check_phrase(phrase: str, muted_phrases: Container[str]) -> None:
     `muted_phrases` contains the user's other phrases, in normalised form.
     """
     if not (normalised := normalise(phrase)):
-        raise Invalid.of_field("phrase", "must contain a letter, a digit or a sign")
+        raise Invalid.of_field("phrase", _("must contain a letter, a digit or a sign"))
     if normalised in muted_phrases:
-        raise Conflict.of_field("phrase", "is muted already; change that entry instead")
+        raise Conflict.of_field("phrase", _("is muted already; change that entry instead"))
 
 
 def publish_filters_changed(user_ids: Collection[int]) -> None:

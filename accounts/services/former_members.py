@@ -1,6 +1,7 @@
 """What administrators do for an account that has left or is suspended, and so cannot log in."""
 
 from django.conf import settings
+from django.utils.translation import gettext as _
 
 from accounts import permissions
 from accounts.mail import texts
@@ -25,7 +26,7 @@ def delete_former_member(*, user_id: int, username: str, maker: User, reason: st
         user = _lock(user_id)
         check_former(user, maker=maker)
         if username.removeprefix("@").lower() != user.username.lower():
-            raise Invalid.of_field("username", "is not the username of this account")
+            raise Invalid.of_field("username", _("is not the username of this account"))
         delete_user(user_id=user_id)
         publish_log_entry("delete_account", reason, user_id=user_id, moderator=maker.username)
 
@@ -33,14 +34,24 @@ def delete_former_member(*, user_id: int, username: str, maker: User, reason: st
 def check_may_send_data(user: User, *, maker: User) -> None:
     """Refuses an untrusted address, which may be a stranger's or an administrator's."""
     check_former(user, maker=maker)
-    remedy = (
-        f"Ask the site's operator to run “{settings.PROGRAM} export_account {user.username} "
-        "FILE.zip”, and hand the file over once you are sure who is asking"
-    )
+    command = f"{settings.PROGRAM} export_account {user.username} FILE.zip"
     if not texts.can_send():
-        raise Conflict(f"this site sends no e-mail. {remedy}")
+        raise Conflict(
+            _(
+                "this site sends no e-mail. Ask the site's operator to run “%(command)s”, "
+                "and hand the file over once you are sure who is asking"
+            )
+            % {"command": command}
+        )
     if not user.has_trusted_email:
-        raise Conflict(f"this address is not confirmed, so it may be somebody else's. {remedy}")
+        raise Conflict(
+            _(
+                "this address is not confirmed, so it may be somebody else's. "
+                "Ask the site's operator to run “%(command)s”, "
+                "and hand the file over once you are sure who is asking"
+            )
+            % {"command": command}
+        )
 
 
 def send_data(*, user_id: int, maker: User) -> None:

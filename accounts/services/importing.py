@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
+from django.utils.translation import gettext_noop
 from rest_framework.exceptions import ValidationError
 
 from accounts import selectors
@@ -41,7 +42,7 @@ def _import_relation(
     if target_id is None:
         return no_such("user").message
     if target_id == user_id and relation.kind != "members":
-        return "this is your own account"
+        return gettext_noop("this is your own account")
     try:
         if relation.kind == "follows":
             follow(follower_id=user_id, following_id=target_id)

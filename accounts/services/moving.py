@@ -4,6 +4,7 @@ import math
 from datetime import timedelta
 
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.models import Move, User
@@ -135,7 +136,7 @@ def _set_notice(user: User, target_id: int | None) -> None:
 def _get_actor(user_id: int) -> RemoteActor:
     if actor := federation.get_actors([user_id]).get(user_id):
         return actor
-    raise Invalid.of_field("user_id", "must be an account on another server; look it up first")
+    raise Invalid.of_field("user_id", _("must be an account on another server; look it up first"))
 
 
 def _lock_owner(user_id: int) -> User:

@@ -6,6 +6,7 @@ Using it deletes all later rows, so the oldest address wins.
 
 from django.db import IntegrityError
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import passwords, permissions
 from accounts.mail import texts
@@ -78,4 +79,6 @@ def _restore_email(user: User, email: str) -> None:
     except IntegrityError as error:
         if not violates_constraint(error, "accounts_user_email_unique"):
             raise
-        raise Conflict("another account has confirmed your address; ask an administrator") from None
+        raise Conflict(
+            _("another account has confirmed your address; ask an administrator")
+        ) from None

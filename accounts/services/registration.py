@@ -8,6 +8,7 @@ from django.conf import settings
 from django.contrib.auth.hashers import make_password
 from django.db import IntegrityError
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import passwords, permissions, selectors
 from accounts.mail import texts
@@ -28,6 +29,7 @@ from accounts.services.auth.sessions import Session, start_session
 from accounts.services.mailing import check_mail_rate, queue_mail
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
 from common.errors import Conflict, Invalid, NotFound, TooMany
+from common.field_errors import name_field
 from common.http.throttling import count_ip_address
 from common.ids import created_at
 from common.languages import find_page_language
@@ -128,7 +130,9 @@ def approve_application(application: Application) -> User:
     Raises `Conflict` and keeps the application if another account has taken its e-mail address.
     """
     if application.subject and application.issuer != settings.OIDC_ISSUER:
-        raise Conflict("applied through a provider that the site no longer uses, and cannot log in")
+        raise Conflict(
+            _("applied through a provider that the site no longer uses, and cannot log in")
+        )
     claims = Claims(
         application.issuer,
         application.subject,
@@ -175,10 +179,10 @@ def _submit_application(
 ) -> None:
     """Stores the application. It replaces an earlier one of the same identity."""
     if not application.reason:
-        raise Invalid.of_field("reason", "must say why you want to join")
+        raise Invalid.of_field("reason", _("must say why you want to join"))
     verdict = count_ip_address("application", ip_address)
     if verdict and verdict.wait:
-        raise TooMany("too many applications; try again later", retry_after=verdict.wait)
+        raise TooMany(_("too many applications; try again later"), retry_after=verdict.wait)
     application.password = _hash(password)
     try:
         with atomic("accounts"):
@@ -197,9 +201,9 @@ def _submit_application(
 
 def _delete_application(application: Application) -> None:
     """Deletes the application. Raises `NotFound` if a concurrent decision already did."""
-    deleted, _ = Application.objects.filter(id=application.id).delete()
+    deleted, _counts = Application.objects.filter(id=application.id).delete()
     if not deleted:
-        raise NotFound("the application was decided already")
+        raise NotFound(_("the application was decided already"))
 
 
 def _create_user(
@@ -279,6 +283,6 @@ def _refuse_taken(email: str, username: str, claims: Claims | None) -> None:
 
 def _conflict(taken_fields: Collection[str]) -> Conflict:
     return Conflict(
-        f"{' and '.join(taken_fields)}: taken by another account; choose another",
-        fields={name: ["is taken by another account; choose another"] for name in taken_fields},
+        name_field(" and ".join(taken_fields), _("taken by another account; choose another")),
+        fields={name: [_("is taken by another account; choose another")] for name in taken_fields},
     )

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from django.db import IntegrityError
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions
 from accounts.auth import tokens
@@ -37,11 +38,13 @@ def change_username(
     with atomic("accounts"):
         user = lock_session_owner(current)
         if username == user.username:  # tokens must not be issued without the mail to the owner
-            raise Invalid.of_field("username", "is your username already")
+            raise Invalid.of_field("username", _("is your username already"))
         check_may_rename(user)
         _rename(user, username, by_staff=False)
         if len(FormerUsername.list_held_by(user.id)) > MAX_FORMER_NAMES:
-            problem = f"must be one of your former names, because you have {MAX_FORMER_NAMES}"
+            problem = _("must be one of your former names, because you have %(limit)s") % {
+                "limit": MAX_FORMER_NAMES
+            }
             raise Invalid.of_field("username", problem)
         if current.family is None:  # an older version began the session
             return start_session(user)
@@ -110,4 +113,4 @@ def _rename(user: User, username: str, *, by_staff: bool) -> None:
 
 
 def _taken_error() -> Conflict:
-    return Conflict.of_field("username", "is taken; choose another")
+    return Conflict.of_field("username", _("is taken; choose another"))

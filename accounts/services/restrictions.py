@@ -5,6 +5,7 @@ An account remains suspended, or limited, until all its restrictions of that kin
 
 from django.db.models import QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions
 from accounts.models import LIMIT, SUSPEND, Restriction, SuspendedFollower, User
@@ -63,7 +64,7 @@ def restrict(
             # that undoing a different action does not lift that suspension.
             Restriction.objects.create(id=new_id(), user_id=user_id, kind=SUSPEND)
         columns = {"user_id": user_id, "kind": kind}
-        _, is_new = Restriction.objects.get_or_create(id=action_id, defaults=columns)
+        _restriction, is_new = Restriction.objects.get_or_create(id=action_id, defaults=columns)
         if is_new and by_moderator and kind == SUSPEND and not is_lifted:
             _remove_as_follower(user)
         if is_lifted:
@@ -123,6 +124,6 @@ def _publish_action(
 def _lock(user_id: int, *, by_superuser: bool) -> User:
     user: User | None = User.objects.lock(user_id).get(user_id)
     if user is None:
-        raise NotFound(f"no user {user_id}")
+        raise NotFound(_("no user %(id)s") % {"id": user_id})
     permissions.manage.check(by_superuser=by_superuser, target_is_staff=user.has_privileges)
     return user

@@ -2,6 +2,7 @@
 
 from django.conf import settings
 from django.contrib.auth.models import Group
+from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.models import Identity, User
@@ -65,11 +66,11 @@ def lock_for_role(*, user_id: int, role: str) -> User:
     if user is None:
         raise no_such("user")
     if role not in list_roles():
-        raise Invalid.of_field("role", "does not exist; choose another")
+        raise Invalid.of_field("role", _("does not exist; choose another"))
     if role != ADMINISTRATOR:
         require_other_administrator(user)
     if role != MEMBER and user.has_left:
-        raise Conflict("this member has left; readmit them first")
+        raise Conflict(_("this member has left; readmit them first"))
     if role != MEMBER and not user.is_administrator:
         permissions.promote.check(
             needs_factor=settings.ADMIN_TWO_FACTOR,

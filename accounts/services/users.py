@@ -7,6 +7,7 @@ from typing import Any, Unpack, cast
 from django.conf import settings
 from django.contrib.admin.models import LogEntry
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions
 from accounts.models import (
@@ -49,7 +50,7 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
     columns: dict[str, Any] = {**changes}
     federates = columns.pop("federates", None)
     if federates and not settings.FEDERATES:
-        raise Invalid.of_field("federates", "this site does not share with other servers")
+        raise Invalid.of_field("federates", _("this site does not share with other servers"))
     if "fields" in changes:
         columns["fields"] = dump_fields(changes["fields"])
     for purpose in PROFILE_IMAGES:
@@ -117,7 +118,7 @@ def delete_user(*, user_id: int) -> None:
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
         if user is None:
-            raise NotFound(f"no user {user_id}")
+            raise NotFound(_("no user %(id)s") % {"id": user_id})
         require_other_administrator(user)
         if user.is_administrator:
             warn_other_administrators(user, is_administrator=False)

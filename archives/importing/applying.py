@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from django.utils import timezone
+from django.utils.translation import gettext_noop
 
 from archives.importing import lookups, preferences, relations, tweets
 from archives.importing.outcomes import Outcome
@@ -87,5 +88,5 @@ def _reject_if_expired(record: Record) -> Record:
         and record.until
         and record.until <= timezone.now()
     ):
-        return problem(record.where, record.text, "this mute has ended")
+        return problem(record.where, record.text, gettext_noop("this mute has ended"))
     return record

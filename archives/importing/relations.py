@@ -2,13 +2,15 @@
 
 from collections.abc import Sequence
 
+from django.utils.translation import gettext_noop
+
 from archives.importing import lookups
 from archives.importing.outcomes import Outcome
 from archives.importing.preferences import seconds_until
 from archives.reading.records import ListEntry
 from grpc_services.clients import imports
 
-_OTHER_SITE_MESSAGE = "this is on another site"
+_OTHER_SITE_MESSAGE = gettext_noop("this is on another site")
 
 
 def apply(

@@ -5,6 +5,8 @@ from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from typing import Any, NamedTuple
 
+from django.utils.translation import gettext_noop
+
 from archives.importing import attachments
 from archives.importing.outcomes import Outcome
 from archives.reading.records import MISSING_MEDIA_MESSAGE, Tweet
@@ -22,18 +24,20 @@ from grpc_services.clients.imports import (
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.domain.constants import VISIBILITIES
 
-_DELETED_MESSAGE = (
+_DELETED_MESSAGE = gettext_noop(
     "you deleted this tweet after the export; to restore it, choose that and import again"
 )
-_UNCHANGED_MESSAGE = "this tweet is here already without its pictures, and stays as it is"
-_WIDER_VISIBILITY_MESSAGE = (
+_UNCHANGED_MESSAGE = gettext_noop(
+    "this tweet is here already without its pictures, and stays as it is"
+)
+_WIDER_VISIBILITY_MESSAGE = gettext_noop(
     "this tweet is here already, for more readers than this import allows, so nothing is added; "
     "delete it if they should not see it"
 )
-_MEDIA_REMOVED_MESSAGE = (
+_MEDIA_REMOVED_MESSAGE = gettext_noop(
     "no picture is added to this tweet, because moderators have removed some of yours"
 )
-_UNQUOTED_MESSAGE = "the quoted tweet is not among yours, so it becomes a link"
+_UNQUOTED_MESSAGE = gettext_noop("the quoted tweet is not among yours, so it becomes a link")
 _VIDEO_POLL_SECONDS = 3  # while a video is being encoded
 
 
@@ -129,7 +133,11 @@ def _report(plan: _Plan, response: ImportResult, outcome: Outcome) -> None:
             causes.append(f"its continuation is left out: {reply_refusals[tweet.key]}")
         had_link = tweet.quote_url and tweet.quote_url in tweet.text
         if tweet.key in response.unquoted and not had_link:
-            causes.append(_UNQUOTED_MESSAGE if tweet.quote_url else "the quoted tweet is left out")
+            causes.append(
+                _UNQUOTED_MESSAGE
+                if tweet.quote_url
+                else gettext_noop("the quoted tweet is left out")
+            )
         for cause in causes:
             outcome.report(tweet, cause)
 

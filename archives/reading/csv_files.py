@@ -11,6 +11,8 @@ from itertools import chain, islice
 from typing import IO, NamedTuple
 
 from django.conf import settings
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, gettext_noop
 
 from archives.reading.decoding import as_text, as_windows_1252
 from archives.reading.records import (
@@ -22,10 +24,13 @@ from archives.reading.records import (
     Unreadable,
     problem,
 )
+from common.languages import format_number
 from common.limits.media import MEGABYTE
 from common.text.normalizing import to_normal_form
 
-UNKNOWN_FORMAT_MESSAGE = "must be an archive of X, Mastodon or this site (a ZIP), or a list as CSV"
+UNKNOWN_FORMAT_MESSAGE = gettext_lazy(
+    "must be an archive of X, Mastodon or this site (a ZIP), or a list as CSV"
+)
 
 _HEAD_LINES = 30  # the header must be within these first lines
 _DELIMITERS = "\t;,|"
@@ -93,11 +98,11 @@ def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
     """Returns the list's kind. Never guesses it for a bare list of accounts."""
     head = list(islice(read_rows(file), _HEAD_LINES))
     if not head:
-        raise Unreadable("is empty")
+        raise Unreadable(_("is empty"))
     if settings.FEDERATES and _lists_domains(head, name, kind):
         return "domains"
     if kind == "domains":
-        raise Unreadable("is domains, but this site talks to no other server", field="kind")
+        raise Unreadable(_("is domains, but this site talks to no other server"), field="kind")
     header = _find_header(head)
     rows = [split_cells(line.text) for line in head if line.number > header.number]
     says_bookmarks = kind == "bookmarks" or "bookmarks" in name.lower()
@@ -107,9 +112,9 @@ def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
         for cell in row
     )
     if not (header.titles or has_tweets or _has_accounts(rows)):
-        raise Unreadable(UNKNOWN_FORMAT_MESSAGE)
+        raise Unreadable(str(UNKNOWN_FORMAT_MESSAGE))
     if _DOMAIN_LIST_PATTERN.search(f"{name} {head[0].text}"):
-        raise Unreadable("lists servers; this site talks to no other server")
+        raise Unreadable(_("lists servers; this site talks to no other server"))
 
     detected_kinds = {_KIND_BY_TITLE[title] for title in header.titles if title in _KIND_BY_TITLE}
     if has_tweets and not detected_kinds and not _has_accounts(rows):
@@ -128,7 +133,10 @@ def _lists_domains(head: Sequence[_Line], name: str, kind: Kind | None) -> bool:
     if not _DOMAIN_LIST_PATTERN.search(f"{name} {head[0].text}"):
         return kind == "domains"
     if kind not in (None, "domains"):
-        raise Unreadable(f"is {kind}, but the file's name or columns say domains", field="kind")
+        raise Unreadable(
+            _("is %(kind)s, but the file's name or columns say domains") % {"kind": kind},
+            field="kind",
+        )
     return True
 
 
@@ -145,9 +153,10 @@ def _choose_kind(chosen_kind: Kind | None, detected_kinds: set[Kind]) -> Kind:
     if chosen_kind is None and len(detected_kinds) == 1:
         return detected_kinds.pop()
     if chosen_kind is None or chosen_kind == "tweets":
-        domains = "domains, " if settings.FEDERATES else ""
         raise Unreadable(
-            f"is needed for this list: choose follows, blocks, {domains}mutes, bookmarks or lists",
+            _("is needed for this list: choose follows, blocks, domains, mutes, bookmarks or lists")
+            if settings.FEDERATES
+            else _("is needed for this list: choose follows, blocks, mutes, bookmarks or lists"),
             field="kind",
         )
     # Refuse a choice that contradicts the file. As an exception, the user may block or mute the
@@ -157,9 +166,14 @@ def _choose_kind(chosen_kind: Kind | None, detected_kinds: set[Kind]) -> Kind:
         and chosen_kind not in detected_kinds
         and (chosen_kind in ("follows", "lists") or "bookmarks" in {chosen_kind, *detected_kinds})
     ):
+        conjunction = _("or")
         raise Unreadable(
-            f"is {chosen_kind}, but the file's name or columns say "
-            f"{' or '.join(sorted(detected_kinds))}",
+            # Translators: The values are English words such as "follows" and "blocks".
+            _("is %(kind)s, but the file's name or columns say %(detected_kinds)s")
+            % {
+                "kind": chosen_kind,
+                "detected_kinds": f" {conjunction} ".join(sorted(detected_kinds)),
+            },
             field="kind",
         )
     return chosen_kind
@@ -172,13 +186,15 @@ def read(file: IO[bytes], kind: Kind, name: str = "") -> Iterator[ListEntry | Pr
     header = _find_header(head)
     first = header.number or _find_first_data_line(head)
     possible_title = None if header.titles else _find_possible_title(head)
-    for number, text, _ in chain(head, lines):
+    for number, text, _typed in chain(head, lines):
         cells = split_cells(text)
         is_title = number < first and not _find_handles_or_urls(cells, kind)
         if not (is_title or text.startswith("#") or _titles(cells) == header.titles):
             where = f"{name}, line {number}" if name else f"line {number}"
             if number == possible_title:
-                yield problem(where, text, "this may be a title: write an account as @name")
+                yield problem(
+                    where, text, gettext_noop("this may be a title: write an account as @name")
+                )
             else:
                 yield from _read_row(where, text, cells, header, kind)
 
@@ -188,7 +204,7 @@ def _read_row(
 ) -> Iterator[ListEntry | Problem]:
     hide_value = _find_hide_notifications(cells, header) if kind == "mutes" else ""
     if not (_TRUE_PATTERN.fullmatch(hide_value) or _FALSE_PATTERN.fullmatch(hide_value)):
-        yield problem(where, text, "Hide notifications must be true or false")
+        yield problem(where, text, gettext_noop("Hide notifications must be true or false"))
         return
     by_title = dict(zip(header.titles, cells, strict=False))
     notify_value = by_title.get("notifyonnewposts") or "false"
@@ -207,9 +223,11 @@ def _read_row(
                 hides_reposts=bool(_FALSE_PATTERN.fullmatch(by_title.get("showboosts", ""))),
             )
         elif kind == "bookmarks":
-            yield problem(where, text, "this is no link to a tweet of this site")
+            yield problem(where, text, gettext_noop("this is no link to a tweet of this site"))
         else:
-            yield problem(where, text, "this is no account: write name or name@host, one a line")
+            yield problem(
+                where, text, gettext_noop("this is no account: write name or name@host, one a line")
+            )
 
 
 def _find_url(cell: str, text: str) -> str:
@@ -260,7 +278,7 @@ def _find_handles_or_urls(cells: Sequence[str], kind: Kind = "follows") -> list[
 
 def _find_header(head: Sequence[_Line]) -> _Header:
     for known_titles, lines in ((_ADDRESS_TITLES, head), (_AMBIGUOUS_TITLES, head[:1])):
-        for number, text, _ in lines:
+        for number, text, _typed in lines:
             titles = _titles(split_cells(text))
             for title in known_titles:
                 if title in titles:
@@ -270,7 +288,7 @@ def _find_header(head: Sequence[_Line]) -> _Header:
 
 def _find_first_data_line(head: Sequence[_Line]) -> int:
     """Returns the number of the first line that is not a heading, in a list without a header."""
-    for number, text, _ in head:
+    for number, text, _typed in head:
         first = split_cells(text)[0]
         is_heading = " " in first or any(
             re.fullmatch(f"{pattern}:?", first) for pattern in _KIND_BY_NAME
@@ -341,11 +359,22 @@ def _read_lines(file: IO[bytes]) -> Iterator[_Line]:
             if not text:
                 return
             if len(text) > MAX_LINE_LENGTH:
-                raise Unreadable(f"{UNKNOWN_FORMAT_MESSAGE}; line {number} is too long")
+                raise Unreadable(
+                    _(
+                        "must be an archive of X, Mastodon or this site (a ZIP), "
+                        "or a list as CSV; line %(line)s is too long"
+                    )
+                    % {"line": number}
+                )
             typed = as_windows_1252(text)
             text = _normalised(typed)
             if not _NO_DATA_PATTERN.fullmatch(text):
                 yield _Line(number, text.strip(" \n"), typed.strip(" \n\ufeff"))
             elif (skipped := skipped + len(text)) > MEGABYTE:
-                raise Unreadable(f"has too many empty lines before line {number}; remove them")
-    raise Unreadable(f"must have at most {MAX_LINES:,} lines; split it")
+                raise Unreadable(
+                    _("has too many empty lines before line %(line)s; remove them")
+                    % {"line": number}
+                )
+    raise Unreadable(
+        _("must have at most %(limit)s lines; split it") % {"limit": format_number(MAX_LINES)}
+    )

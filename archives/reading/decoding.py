@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import IO
 
+from django.utils.translation import gettext as _
+
 from archives.reading.records import Unreadable
 
 _UNDECODED_PATTERN = re.compile("[\udc80-\udcff]+")
@@ -26,7 +28,7 @@ def as_text(file: IO[bytes]) -> Iterator[IO[str]]:
     try:
         yield text
     except UnicodeError:
-        raise Unreadable("is no readable text; save it as UTF-8") from None
+        raise Unreadable(_("is no readable text; save it as UTF-8")) from None
     finally:
         with suppress(ValueError):  # the caller has closed the file
             text.detach()

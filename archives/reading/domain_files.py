@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import IO
 
+from django.utils.translation import gettext_noop
+
 from archives.reading import csv_files
 from archives.reading.records import Preference, Record, problem
 from common.fediverse.domains import extract_domain
@@ -29,9 +31,11 @@ def read(file: IO[bytes], name: str = "") -> Iterator[Record]:
             *filter(None, map(_find_domain, cells if column is None else cells[column:][:1]))
         ]
         if len(domains) != 1:
-            yield problem(where, text, "write one domain in each line, such as example.org")
+            yield problem(
+                where, text, gettext_noop("write one domain in each line, such as example.org")
+            )
         elif _MILD_SEVERITIES.intersection(cells) and "suspend" not in cells:
-            yield problem(where, text, "the list does not suspend this server")
+            yield problem(where, text, gettext_noop("the list does not suspend this server"))
         else:
             yield Preference(where=where, kind="domains", text=domains[0])
 

@@ -5,6 +5,9 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import IO, NamedTuple
 
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
 from archives.reading import (
     csv_files,
     domain_files,
@@ -26,11 +29,13 @@ _BINARY_PATTERN = re.compile("[\x01-\x08]")
 # JavaScript variable. This pattern recognises them, so that they are refused.
 _OTHER_X_FILE_PATTERN = re.compile(r"YTD\.(?!tweets?\.)")
 _X_CSV_PATTERN = re.compile(r"tweet_id\W+in_reply_to_status_id", re.IGNORECASE)
-_SPREADSHEET_MESSAGE = "is a spreadsheet; save it as CSV"
+_SPREADSHEET_MESSAGE = gettext_lazy("is a spreadsheet; save it as CSV")
 # Maps a pattern of file names to the error for a ZIP that has such a file and is not an archive.
 _ZIP_REFUSALS = {
     r"xl/workbook\.xml|content\.xml|index/document\.iwa": _SPREADSHEET_MESSAGE,
-    r"[^/]*\.(?:zip|csv)": "has no tweets; unpack it, and import the ZIP or each CSV file in it",
+    r"[^/]*\.(?:zip|csv)": gettext_lazy(
+        "has no tweets; unpack it, and import the ZIP or each CSV file in it"
+    ),
 }
 
 
@@ -52,11 +57,13 @@ def recognise(
     if archive is None:
         return csv_files.recognise(file, name=name, kind=kind)
     if kind not in (None, "tweets"):
-        raise Unreadable(f"is {kind}, but the file has tweets", field="kind")
+        raise Unreadable(_("is %(kind)s, but the file has tweets") % {"kind": kind}, field="kind")
     if not (visibility or archive.has_visibility):
         raise Unreadable(
-            "is needed, because X's file does not say whether your tweets were protected: "
-            "choose who may see them, such as public or followers",
+            _(
+                "is needed, because X's file does not say whether your tweets were protected: "
+                "choose who may see them, such as public or followers"
+            ),
             field="visibility",
         )
     return "tweets"
@@ -83,24 +90,29 @@ def _find_archive(file: IO[bytes]) -> _Archive | None:
     if signature in (b"PK\3\4", b"PK\5\6"):
         return _open_zip(Zip(file))
     if signature == b"\xd0\xcf\x11\xe0":
-        raise Unreadable(_SPREADSHEET_MESSAGE)
+        raise Unreadable(str(_SPREADSHEET_MESSAGE))
     if signature.startswith(b"\x1f\x8b"):  # Mastodon's archives until 2023
-        raise Unreadable("is packed with gzip; unpack it, and pack its folder as a ZIP file")
+        raise Unreadable(_("is packed with gzip; unpack it, and pack its folder as a ZIP file"))
     with as_text(file) as text:
         beginning = text.read(_HEAD_LENGTH)
     if _BINARY_PATTERN.search(beginning):
-        raise Unreadable(f"{csv_files.UNKNOWN_FORMAT_MESSAGE}; it is no text")
+        raise Unreadable(
+            _(
+                "must be an archive of X, Mastodon or this site (a ZIP), or a list as CSV; "
+                "it is no text"
+            )
+        )
     start = START_PATTERN.match(beginning)
     if start is None:
         if _X_CSV_PATTERN.search(beginning):
             raise Unreadable(
-                "is the table of X's archive, which lacks details; choose the ZIP file"
+                _("is the table of X's archive, which lacks details; choose the ZIP file")
             )
         return None
     if not start["array"] and mastodon_archives.START_PATTERN.match(beginning):
         return _open_outbox(file)
     if _OTHER_X_FILE_PATTERN.search(start["variable"] or ""):
-        raise Unreadable("is another file of X's archive; choose the ZIP, or tweets.js in it")
+        raise Unreadable(_("is another file of X's archive; choose the ZIP, or tweets.js in it"))
     head = [entry for _, entry in islice(read_objects(file), _HEAD_OBJECTS)]
     if any(map(own_archives.is_tweet, head)):
         return _Archive(own_archives.read_tweets(read_objects(file)), has_visibility=True)
@@ -109,7 +121,7 @@ def _find_archive(file: IO[bytes]) -> _Archive | None:
             x_archives.read_single_file(read_objects(file), start["variable"] or ""),
             has_visibility=False,
         )
-    raise Unreadable(csv_files.UNKNOWN_FORMAT_MESSAGE if head else "has no tweets")
+    raise Unreadable(str(csv_files.UNKNOWN_FORMAT_MESSAGE) if head else _("has no tweets"))
 
 
 def _open_outbox(file: IO[bytes]) -> _Archive:
@@ -119,7 +131,7 @@ def _open_outbox(file: IO[bytes]) -> _Archive:
         for _, entry in islice(read_items(file, mastodon_archives.START_PATTERN), _HEAD_OBJECTS)
     ]
     if not any("object" in entry for entry in head):
-        raise Unreadable("has no posts; choose Mastodon's ZIP file, or outbox.json in it")
+        raise Unreadable(_("has no posts; choose Mastodon's ZIP file, or outbox.json in it"))
     return _Archive(mastodon_archives.read_single_file(file), has_visibility=True)
 
 
@@ -129,7 +141,7 @@ def _open_zip(zip: Zip) -> _Archive:
     folders = {folder_of(path) for path in zip.find(x_archives.TWEET_FILES_PATTERN)}
     outboxes = {folder_of(path) for path in zip.find(mastodon_archives.OUTBOX_PATTERN)}
     if len(folders) + len(outboxes) > 1:
-        raise Unreadable("has tweets in several folders; import each archive by itself")
+        raise Unreadable(_("has tweets in several folders; import each archive by itself"))
     for folder in outboxes:
         return _Archive(mastodon_archives.read_zip(zip, folder), has_visibility=True)
     for folder in folders:
@@ -137,7 +149,7 @@ def _open_zip(zip: Zip) -> _Archive:
         if any(x_tweets.is_tweet(entry) for _, entry in head):
             visibility = x_archives.find_visibility(zip, folder)
             return _Archive(x_archives.read_zip(zip, folder), has_visibility=bool(visibility))
-    reasons = (reason for pattern, reason in _ZIP_REFUSALS.items() if zip.find(pattern))
+    reasons = (str(reason) for pattern, reason in _ZIP_REFUSALS.items() if zip.find(pattern))
     raise Unreadable(
-        next(reasons, "has no tweets of X (data/tweets.js), Mastodon (outbox.json) or this site")
+        next(reasons, _("has no tweets of X (data/tweets.js), Mastodon (outbox.json) or this site"))
     )

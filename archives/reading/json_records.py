@@ -9,8 +9,11 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import IO, Any, TypeAlias
 
+from django.utils.translation import gettext as _
+
 from archives.reading.decoding import as_text
 from archives.reading.records import MAX_RECORD_LENGTH, MAX_TWEETS, Unreadable
+from common.languages import format_number
 from common.text.normalizing import to_normal_form
 
 Json: TypeAlias = dict[str, Any]
@@ -76,7 +79,8 @@ def read_objects(file: IO[bytes], name: str = "") -> Iterator[tuple[str, Json]]:
         window.move_to(window.position + len(end))
         if window.peek():
             raise Unreadable(
-                f"goes on after its end in {prefix}line {window.line}; import each part by itself"
+                _("goes on after its end in %(place)s; import each part by itself")
+                % {"place": _describe_place(prefix, window.line)}
             )
 
 
@@ -92,7 +96,7 @@ def read_items(
 
 
 def _read_until(end: str, window: _Window, prefix: str) -> Iterator[tuple[str, Json]]:
-    for _ in range(MAX_TWEETS + 1):
+    for _count in range(MAX_TWEETS + 1):
         if window.peek() == end:
             return
         yield f"{prefix}line {window.line}", _decode(window, prefix)
@@ -106,17 +110,30 @@ def _decode(window: _Window, prefix: str) -> Json:
     except (ValueError, RecursionError) as error:
         line = window.line + window.text.count("\n", start, getattr(error, "pos", start))
         raise Unreadable(
-            f"has JSON that is damaged, cut off or too long in {prefix}line {line}; "
-            "use the file as you downloaded it"
+            _(
+                "has JSON that is damaged, cut off or too long in %(place)s; "
+                "use the file as you downloaded it"
+            )
+            % {"place": _describe_place(prefix, line)}
         ) from None
     if end - start > MAX_RECORD_LENGTH:
-        raise Unreadable(f"has a record that is too long in {prefix}line {window.line}")
+        raise Unreadable(
+            _("has a record that is too long in %(place)s")
+            % {"place": _describe_place(prefix, window.line)}
+        )
     window.move_to(end)
     return value if isinstance(value, dict) else {}
 
 
+def _describe_place(prefix: str, line: int) -> str:
+    # Translators: This is the value `place` of errors about a file, as in "tweets.js, line 3".
+    return prefix + _("line %(line)s") % {"line": line}
+
+
 def too_many_tweets_error() -> Unreadable:
-    return Unreadable(f"must have at most {MAX_TWEETS:,} tweets")
+    return Unreadable(
+        _("must have at most %(limit)s tweets") % {"limit": format_number(MAX_TWEETS)}
+    )
 
 
 def text_of(value: object) -> str:

@@ -6,6 +6,8 @@ from collections.abc import Iterator
 from itertools import chain, islice
 from typing import IO
 
+from django.utils.translation import gettext_noop
+
 from archives.reading import csv_files
 from archives.reading.records import ListEntry, Preference, Record, problem
 from common.text.normalizing import to_normal_form
@@ -37,7 +39,9 @@ def read(file: IO[bytes]) -> Iterator[Record]:
         if _HEADER_PATTERN.match(text.strip('"')) and "@" not in text:
             continue
         if len(cells) != 2 or member is None:
-            yield problem(where, text, "write a list's name and one account in each line")
+            yield problem(
+                where, text, gettext_noop("write a list's name and one account in each line")
+            )
             continue
         full_name = storable(_FORMULA_ESCAPE_PATTERN.sub(r"\1", cells[0]))
         if name != (name := _shorten(full_name, short_names)):

@@ -9,6 +9,7 @@ from hashlib import sha256
 from typing import IO
 
 from django.conf import settings
+from django.utils.translation import gettext_noop
 
 from archives.reading.decoding import has_undecoded_bytes
 from archives.reading.json_records import (
@@ -56,21 +57,27 @@ _INLINE_QUOTE_PATTERN = re.compile(r"RE: https?://\S+")
 # glitch-soc, a fork of Mastodon, marks a local-only post only by this emoji at its end. A server
 # may append a quote.
 _LOCAL_ONLY_PATTERN = re.compile(r"\N{EYE}\ufe0f?\s*+(?:RE: https?://[!-~]++)?\Z")
-_LOCAL_ONLY_MESSAGE = (
+_LOCAL_ONLY_MESSAGE = gettext_noop(
     "this post ends with the eye emoji, which marks local-only posts, so it is not made public"
 )
 _MEDIA_FOLDER = "media_attachments/"
 _HEAD_BYTES = 4096
-_UNREADABLE_WARNING_MESSAGE = "the content warning can't be read, so it is left out"
+_UNREADABLE_WARNING_MESSAGE = gettext_noop("the content warning can't be read, so it is left out")
 _NO_ITEMS_PATTERN = re.compile(rb'"orderedItems"\s*:\s*\[\s*\]')
 _NOT_IMPORTED = {
     "actor.json": PROFILE_SKIPPED_MESSAGE,
-    "likes.json": "favourites are not imported, because their posts are on other sites",
-    "bookmarks.json": "bookmarks are not imported, because their posts are on other sites",
+    "likes.json": gettext_noop(
+        "favourites are not imported, because their posts are on other sites"
+    ),
+    "bookmarks.json": gettext_noop(
+        "bookmarks are not imported, because their posts are on other sites"
+    ),
 }
 _CAUSES_WITH_FEDERATION = {
-    "likes.json": "favourites are not imported",
-    "bookmarks.json": "bookmarks are not read from this file; import Mastodon's bookmarks.csv",
+    "likes.json": gettext_noop("favourites are not imported"),
+    "bookmarks.json": gettext_noop(
+        "bookmarks are not read from this file; import Mastodon's bookmarks.csv"
+    ),
 }
 
 
@@ -106,7 +113,7 @@ def _read_sorted(
                     row = [_key_of(post["id"]), _time_of(post).timestamp(), json.dumps(post)]
                     database.execute("REPLACE INTO post VALUES (?, ?, ?)", row)
             except SHAPE_ERRORS:
-                yield problem(where, "", "this post has no readable id or date")
+                yield problem(where, "", gettext_noop("this post has no readable id or date"))
         for (post_json,) in database.execute("SELECT json FROM post ORDER BY at, rowid"):
             yield _to_record(json.loads(post_json), zip, folder)
     yield from summarize_skipped(skipped)
@@ -117,7 +124,7 @@ def _to_record(post: Json, zip: Zip | None, folder: str) -> Tweet | Problem:
     try:
         tweet = _read_post(post, where, zip, folder)
     except SHAPE_ERRORS:
-        return problem(where, "", "this post can't be read")
+        return problem(where, "", gettext_noop("this post can't be read"))
     if has_undecoded_bytes(tweet.text + tweet.content_warning):
         return problem(where, tweet.text, UNKNOWN_ENCODING_MESSAGE)
     return tweet

@@ -7,6 +7,8 @@ from dataclasses import dataclass, field, replace
 from itertools import islice
 
 from django.conf import settings
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
 
 from archives.reading import csv_files, domain_files, own_preferences
 from archives.reading.decoding import has_undecoded_bytes
@@ -55,28 +57,31 @@ _LISTS: dict[str, Kind] = {
 }
 # The sections that an import leaves out. Each section that has rows becomes a problem of the job.
 NOT_IMPORTED = {
-    "received_messages": "the messages that you received",
-    "drafts": "drafts",
-    "scheduled": "scheduled tweets",
-    "reposts": "reposts",
-    "likes": "likes",
-    "votes": "votes in polls",
-    "followers": "followers",
-    "follow_requests": "follow requests",
-    "muted_threads": "muted threads",
-    "muted_chats": "muted chats",
-    "auto_deletion": "the settings for automatic deletion",
-    "reports": "reports",
-    "moderation": "moderators' actions",
-    "featured_hashtags": "featured hashtags",
-    "muted_word_groups": "the groups of muted words",
-    "apps": "allowed apps",
-    "app_settings": "settings for apps",
-    "push_devices": "devices for push notifications",
-    "mail_settings": "the settings for e-mail",
-    "notification_policy": "the filters for notifications",
-    "accepted_senders": "accepted notification requests",
+    "received_messages": gettext_noop("the messages that you received are not imported"),
+    "drafts": gettext_noop("drafts are not imported"),
+    "scheduled": gettext_noop("scheduled tweets are not imported"),
+    "reposts": gettext_noop("reposts are not imported"),
+    "likes": gettext_noop("likes are not imported"),
+    "votes": gettext_noop("votes in polls are not imported"),
+    "followers": gettext_noop("followers are not imported"),
+    "follow_requests": gettext_noop("follow requests are not imported"),
+    "muted_threads": gettext_noop("muted threads are not imported"),
+    "muted_chats": gettext_noop("muted chats are not imported"),
+    "auto_deletion": gettext_noop("the settings for automatic deletion are not imported"),
+    "reports": gettext_noop("reports are not imported"),
+    "moderation": gettext_noop("moderators' actions are not imported"),
+    "featured_hashtags": gettext_noop("featured hashtags are not imported"),
+    "muted_word_groups": gettext_noop("the groups of muted words are not imported"),
+    "apps": gettext_noop("allowed apps are not imported"),
+    "app_settings": gettext_noop("settings for apps are not imported"),
+    "push_devices": gettext_noop("devices for push notifications are not imported"),
+    "mail_settings": gettext_noop("the settings for e-mail are not imported"),
+    "notification_policy": gettext_noop("the filters for notifications are not imported"),
+    "accepted_senders": gettext_noop("accepted notification requests are not imported"),
 }
+_FOLLOWERS_MOVE_MESSAGE = gettext_noop(
+    "followers are not imported; they come when you move your account here"
+)
 _PROFILE_FIELDS = (
     *(*PROFILE_TEXTS, "fields", "avatar", "header"),
     *("locked", "hides_follows", "hides_from_search", "bot"),
@@ -111,13 +116,13 @@ def find_folder(zip: Zip) -> str | None:
         manifest = _read_manifest(zip, folder)
         if manifest.get("format") == _FORMAT:
             if manifest.get("version") != _VERSION:
-                raise Unreadable("comes from a newer version of this site's program")
+                raise Unreadable(_("comes from a newer version of this site's program"))
             return folder
     return None
 
 
 def _read_manifest(zip: Zip, folder: str) -> Json:
-    _, manifest = next(zip.read_objects(_MANIFEST_PATTERN, folder), ("", {}))
+    _where, manifest = next(zip.read_objects(_MANIFEST_PATTERN, folder), ("", {}))
     return manifest
 
 
@@ -156,7 +161,7 @@ def _read_context(zip: Zip, folder: str, manifest: Json) -> _ZipContext:
     with suppress(*SHAPE_ERRORS):
         user_id = id_of(manifest.get("user_id"))
         url = text_of(manifest.get("url") or f"https://{manifest['host']}").rstrip("/")
-    for _, pin in islice(zip.read_objects(r"pins\.jsonl", folder), _MAX_PINS):
+    for _where, pin in islice(zip.read_objects(r"pins\.jsonl", folder), _MAX_PINS):
         with suppress(*SHAPE_ERRORS):
             pinned_ids.add(id_of(pin["tweet_id"]))
     return _ZipContext(zip, folder, url, user_id, pinned_ids)
@@ -165,7 +170,7 @@ def _read_context(zip: Zip, folder: str, manifest: Json) -> _ZipContext:
 def _read_bookmarks(zip: Zip, folder: str) -> Iterator[Record]:
     """Yields the bookmarks, with folders from the JSON file because Mastodon's CSV lacks them."""
     details: dict[str, Json] = {}
-    for _, entry in islice(zip.read_objects(r"bookmarks\.jsonl", folder), MAX_LINES):
+    for _where, entry in islice(zip.read_objects(r"bookmarks\.jsonl", folder), MAX_LINES):
         with suppress(*SHAPE_ERRORS):
             name, alias = (
                 storable(entry["folder"])[:_MAX_FOLDER_LENGTH],
@@ -184,12 +189,11 @@ def _read_bookmarks(zip: Zip, folder: str) -> Iterator[Record]:
 
 
 def _report_skipped_sections(zip: Zip, folder: str) -> Iterator[Problem]:
-    for name, title in NOT_IMPORTED.items():
+    for name, cause in NOT_IMPORTED.items():
         if zip.has_content(f"{folder}{name}.jsonl"):
             can_move = settings.FEDERATES and name == "followers"
-            hint = "; they come when you move your account here" if can_move else ""
-            yield problem(f"{name}.jsonl", "", f"{title} are not imported{hint}")
-    _, profile = next(zip.read_objects(r"profile\.json", folder), ("", {}))
+            yield problem(f"{name}.jsonl", "", _FOLLOWERS_MOVE_MESSAGE if can_move else cause)
+    _where, profile = next(zip.read_objects(r"profile\.json", folder), ("", {}))
     if _has_settings(profile):
         yield problem("profile.json", "", PROFILE_SKIPPED_MESSAGE)
 
@@ -197,7 +201,7 @@ def _report_skipped_sections(zip: Zip, folder: str) -> Iterator[Problem]:
 def _with_expiry_times(mutes: Iterable[Record], zip: Zip, folder: str) -> Iterator[Record]:
     """Adds each mute's expiry time from the JSON file, because Mastodon's CSV lacks it."""
     expiry_times = {}
-    for _, entry in islice(zip.read_objects(r"mutes\.jsonl", folder), MAX_LINES):
+    for _where, entry in islice(zip.read_objects(r"mutes\.jsonl", folder), MAX_LINES):
         with suppress(*SHAPE_ERRORS):  # `until` is null for a permanent mute
             name = excerpt(entry["username"]).lower()
             expiry_times[name] = parse_time(entry["until"]) if entry["until"] else None
@@ -216,7 +220,9 @@ def read_tweets(
         try:
             tweet = _read_tweet(entry, context or _ZipContext())
         except SHAPE_ERRORS:
-            yield problem(where, "", "this tweet has no readable id, created_at or content")
+            yield problem(
+                where, "", gettext_noop("this tweet has no readable id, created_at or content")
+            )
             continue
         if has_undecoded_bytes(
             tweet.text + "".join(getattr(tweet, name) for name in _TEXT_ATTRIBUTES)
@@ -235,8 +241,10 @@ def _read_tweet(entry: Json, context: _ZipContext) -> Tweet:
     losses = {
         MISSING_MEDIA_MESSAGE: not all(attachments),
         POLL_AS_TEXT_MESSAGE: bool(options),
-        "the earlier versions of this tweet are left out": bool(entry.get("versions")),
-        "this message has no recipients here, so only you can read it": bool(
+        gettext_noop("the earlier versions of this tweet are left out"): bool(
+            entry.get("versions")
+        ),
+        gettext_noop("this message has no recipients here, so only you can read it"): bool(
             entry.get("recipients")
         ),
     }

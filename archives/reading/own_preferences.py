@@ -3,9 +3,13 @@
 from collections.abc import Iterator
 from urllib.parse import urlsplit
 
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
+
 from archives.reading.json_records import SHAPE_ERRORS, Json, is_true, text_of
 from archives.reading.records import MAX_LINES, ListEntry, Preference, Record, Unreadable, problem
 from archives.reading.zips import Zip
+from common.languages import format_number
 from common.text.storable import storable
 from common.times import parse_time
 
@@ -22,11 +26,16 @@ def read(zip: Zip, folder: str, manifest: Json) -> Iterator[Record]:
             try:
                 records = list(_read_line(kind, where, entry, manifest))
             except SHAPE_ERRORS:
-                records = [problem(where, "", "a field of this line is missing or unreadable")]
+                records = [
+                    problem(
+                        where, "", gettext_noop("a field of this line is missing or unreadable")
+                    )
+                ]
             record_count += len(records)
             if record_count > MAX_LINES:
                 raise Unreadable(
-                    f"must have at most {MAX_LINES:,} words, notes and members of lists"
+                    _("must have at most %(limit)s words, notes and members of lists")
+                    % {"limit": format_number(MAX_LINES)}
                 )
             yield from records
 
@@ -58,7 +67,7 @@ def _read_line(kind: str, where: str, entry: Json, manifest: Json) -> Iterator[R
 def _read_person(entry: Json, manifest: Json) -> Json:
     """Returns fields of `ListEntry`. A name without a host belongs to the exporting site."""
     text = _text(entry["username"]).lower()
-    name, _, host = text.partition("@")
+    name, _at, host = text.partition("@")
     server = urlsplit(f"//{host or _text(manifest['host'])}")
     port = f":{server.port}" if server.port else ""
     return {"text": text, "name": name, "host": server.hostname or "", "port": port}

@@ -5,6 +5,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import IO, Literal, TypeAlias, get_args
 
+from django.utils.translation import gettext_noop
+
 from common.limits.media import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.attributes import Attributes
 from grpc_services.domain.constants import EVERYONE
@@ -54,7 +56,9 @@ def summarize_skipped(counts: Mapping[str, int]) -> Iterator[Problem]:
     A job keeps only its first problems, so a line for each entry would hide the real losses.
     """
     for kind, count in counts.items():
-        yield problem("the file", "", f"{kind} are not imported; the file has {count:,}")
+        yield problem(
+            gettext_noop("the file"), "", f"{kind} are not imported; the file has {count:,}"
+        )
 
 
 def excerpt(text: str) -> str:
@@ -136,10 +140,10 @@ class Tweet(Attributes):
     losses: tuple[str, ...] = ()  # a cause for each part that can't be imported
 
 
-MISSING_MEDIA_MESSAGE = "a picture or video is not in the file"
-POLL_AS_TEXT_MESSAGE = "the poll is kept as text"
-PROFILE_SKIPPED_MESSAGE = "the profile is not imported; set it in Settings"
-UNKNOWN_ENCODING_MESSAGE = "this text has an unknown encoding; save it as UTF-8"
+MISSING_MEDIA_MESSAGE = gettext_noop("a picture or video is not in the file")
+POLL_AS_TEXT_MESSAGE = gettext_noop("the poll is kept as text")
+PROFILE_SKIPPED_MESSAGE = gettext_noop("the profile is not imported; set it in Settings")
+UNKNOWN_ENCODING_MESSAGE = gettext_noop("this text has an unknown encoding; save it as UTF-8")
 
 
 def with_poll(text: str, options: Iterable[tuple[str, object]]) -> str:

@@ -13,6 +13,9 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import islice
 
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
+
 from archives.reading import x_tweets
 from archives.reading.decoding import as_windows_1252, has_undecoded_bytes
 from archives.reading.json_records import SHAPE_ERRORS, Json, too_many_tweets_error
@@ -86,12 +89,14 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
                 at_ms, text = x_tweets.read_note(entry)
                 database.execute("INSERT INTO note VALUES (?, ?)", [at_ms, json.dumps(text)])
             except SHAPE_ERRORS:
-                yield problem(where, "", "the rest of this long tweet can't be read")
+                yield problem(where, "", gettext_noop("the rest of this long tweet can't be read"))
         for where, entry in _limit(zip.read_objects(_RESTRICTED_FILES_PATTERN, folder)):
             try:
                 database.execute("REPLACE INTO restricted VALUES (?)", [x_tweets.read_id(entry)])
             except SHAPE_ERRORS:
-                raise Unreadable(f"has a private tweet without an id in {where}") from None
+                raise Unreadable(
+                    _("has a private tweet without an id in %(where)s") % {"where": where}
+                ) from None
         tweets = zip.read_objects(f"{TWEET_FILES_PATTERN}|{_RESTRICTED_FILES_PATTERN}", folder)
         yield from _read_sorted(tweets, database, context)
 
@@ -103,8 +108,10 @@ def read_single_file(
     with open_database(_SCHEMA_SQL) as database:
         yield from _read_sorted(entries, database, _ZipContext())
     if _MULTI_FILE_PATTERN.search(variable):
-        cause = "this is one of several files; import the whole ZIP file to join their threads"
-        yield problem("the file", variable, cause)
+        cause = gettext_noop(
+            "this is one of several files; import the whole ZIP file to join their threads"
+        )
+        yield problem(gettext_noop("the file"), variable, cause)
 
 
 def _limit(entries: Iterable[tuple[str, Json]]) -> Iterator[tuple[str, Json]]:
@@ -121,7 +128,11 @@ def _read_sorted(
         try:
             tweet = x_tweets.read_tweet(entry)
         except SHAPE_ERRORS:
-            yield problem(where, "", "this tweet has no readable id_str, created_at or full_text")
+            yield problem(
+                where,
+                "",
+                gettext_noop("this tweet has no readable id_str, created_at or full_text"),
+            )
             continue
         row = [tweet.id, tweet.first_id, tweet.first_at_ms, json.dumps(tweet)]
         database.execute("REPLACE INTO tweet VALUES (?, ?, ?, ?)", row)

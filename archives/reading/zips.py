@@ -10,6 +10,8 @@ from contextlib import contextmanager
 from functools import partial
 from typing import IO
 
+from django.utils.translation import gettext as _
+
 from archives.reading.json_records import Json, read_objects
 from archives.reading.records import (
     MAX_ENTRIES,
@@ -19,6 +21,7 @@ from archives.reading.records import (
     Unreadable,
     excerpt,
 )
+from common.languages import format_number
 from common.limits.media import MEGABYTE
 
 # macOS packs a second entry with the attributes of each file.
@@ -28,9 +31,6 @@ _MAX_DIRECTORY_BYTES = 300 * _MAX_DIRECTORY_ENTRIES
 # Matches the end record of a ZIP64, and captures the number of entries.
 _ZIP64_END_PATTERN = re.compile(rb"PK\x06\x06.{28}(.{8})", re.DOTALL)
 _END_BYTES = 98  # the trailer of a ZIP64 without a comment
-_TOO_MANY_MESSAGE = (
-    f"must hold at most {MAX_ENTRIES:,} files; pack only the tweets and their pictures"
-)
 _CORRUPTION_ERRORS = (
     zipfile.BadZipFile,
     zlib.error,
@@ -56,11 +56,11 @@ class _LimitedFile:
 
     def read(self, size: int = -1, /) -> bytes:
         if size > _MAX_DIRECTORY_BYTES:
-            raise Unreadable(_TOO_MANY_MESSAGE)
+            raise _too_many_files_error()
         content = self._file.read(size)
         # Only the central directory is read in pieces of this size.
         if size > 4 * MEGABYTE and content.count(b"PK\1\2") > _MAX_DIRECTORY_ENTRIES:
-            raise Unreadable(_TOO_MANY_MESSAGE)
+            raise _too_many_files_error()
         return content
 
 
@@ -72,20 +72,23 @@ class Zip:
         file.seek(max(self._size - _END_BYTES, 0))
         end = _ZIP64_END_PATTERN.match(file.read(_END_BYTES))
         if end and int.from_bytes(end[1], "little") > _MAX_DIRECTORY_ENTRIES:
-            raise Unreadable(_TOO_MANY_MESSAGE)
+            raise _too_many_files_error()
         try:
             self._zip = zipfile.ZipFile(_LimitedFile(file))
         except _CORRUPTION_ERRORS:
-            raise Unreadable("is a damaged or incomplete ZIP; download it again") from None
+            raise Unreadable(_("is a damaged or incomplete ZIP; download it again")) from None
         entries = [
             entry
             for entry in self._zip.infolist()
             if _MACOS_METADATA_FOLDER not in entry.filename.lower()
         ]
         if len(entries) > MAX_ENTRIES:
-            raise Unreadable(_TOO_MANY_MESSAGE)
+            raise _too_many_files_error()
         if sum(entry.file_size for entry in entries) > MAX_UNPACKED_BYTES:
-            raise Unreadable(f"must unpack to at most {MAX_UNPACKED_BYTES // MEGABYTE:,} MB")
+            raise Unreadable(
+                _("must unpack to at most %(limit)s MB")
+                % {"limit": format_number(MAX_UNPACKED_BYTES // MEGABYTE)}
+            )
         self._entries = {entry.filename.replace("\\", "/").lower(): entry for entry in entries}
         self._text_bytes = 0
         self._taken: set[zipfile.ZipInfo] = set()
@@ -103,7 +106,10 @@ class Zip:
     def open_text(self, path: str) -> Iterator[IO[bytes]]:
         self._text_bytes += self._entries[path].file_size
         if self._text_bytes > MAX_TEXT_BYTES:
-            raise Unreadable(f"must unpack to at most {MAX_TEXT_BYTES // MEGABYTE:,} MB of text")
+            raise Unreadable(
+                _("must unpack to at most %(limit)s MB of text")
+                % {"limit": format_number(MAX_TEXT_BYTES // MEGABYTE)}
+            )
         with self._open(self._entries[path]) as file:
             yield file
 
@@ -140,10 +146,12 @@ class Zip:
     @contextmanager
     def _open(self, entry: zipfile.ZipInfo) -> Iterator[IO[bytes]]:
         if entry.flag_bits & _ENCRYPTED_FLAG:
-            raise Unreadable("has a password; pack it without one")
+            raise Unreadable(_("has a password; pack it without one"))
         if entry.compress_type not in _COMPRESSION_METHODS:
-            raise Unreadable("has an unusual compression; pack it with the method Deflate")
-        damage_error = Unreadable(f"is damaged in {excerpt(entry.filename)}; download it again")
+            raise Unreadable(_("has an unusual compression; pack it with the method Deflate"))
+        damage_error = Unreadable(
+            _("is damaged in %(file)s; download it again") % {"file": excerpt(entry.filename)}
+        )
         if not 0 <= entry.header_offset < self._size:
             raise damage_error
         try:
@@ -156,3 +164,10 @@ class Zip:
 def folder_of(path: str) -> str:
     """Returns the path's folder with a trailing slash, or "" at the top level."""
     return path[: path.rfind("/") + 1]
+
+
+def _too_many_files_error() -> Unreadable:
+    return Unreadable(
+        _("must hold at most %(limit)s files; pack only the tweets and their pictures")
+        % {"limit": format_number(MAX_ENTRIES)}
+    )

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from django.conf import settings
 from django.db.models import Q, QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext_noop
 
 from archives import reading, selectors
 from archives.models import Job, Kind, State
@@ -30,7 +31,7 @@ _CALL_SECONDS = 3.0  # `run_jobs` returns after this time, so that its process c
 _OUTAGE_RETRY_SECONDS = 5.0
 _MAX_OPEN_PAUSE_SECONDS = 60.0  # a job that must wait longer is released, to free its slot
 
-_INTERNAL_ERROR_MESSAGE = "something went wrong on our side: try again"
+_INTERNAL_ERROR_MESSAGE = gettext_noop("something went wrong on our side: try again")
 
 
 @dataclass

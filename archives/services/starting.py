@@ -6,6 +6,7 @@ from io import SEEK_END
 
 from django.db.models import QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext_lazy
 
 from archives import files, reading, selectors
 from archives.models import UNFINISHED_STATES, Job, Kind, Problem, State
@@ -22,6 +23,14 @@ from grpc_services.clients import own_data
 MAX_DAILY_JOBS: dict[str, int] = {Kind.EXPORT: 5, Kind.IMPORT: 20}
 MAX_UNFINISHED_JOBS: dict[str, int] = {Kind.EXPORT: 1, Kind.IMPORT: 4}
 
+_STILL_RUNNING_MESSAGES = {
+    "import": gettext_lazy("an earlier import is still running: wait for it, or stop it"),
+    "export": gettext_lazy("an earlier export is still running: wait for it, or stop it"),
+}
+_DAILY_LIMIT_MESSAGES = {
+    "import": gettext_lazy("you can start %(limit)s imports a day: try again tomorrow"),
+    "export": gettext_lazy("you can start %(limit)s exports a day: try again tomorrow"),
+}
 _DAY = timedelta(days=1)
 
 
@@ -89,7 +98,7 @@ def start_import(
     except reading.Unreadable as error:
         raise Invalid.of_field(error.field, error.message) from None
     except FileNotFoundError:  # the processes don't share one storage
-        raise Unavailable("the upload was lost: try again later") from None
+        raise Unavailable.of_backend("the upload was lost: try again later") from None
 
     if not is_final:
         stored_files.move(upload, files.upload_key(job.id))
@@ -148,10 +157,10 @@ def _check_limits(user_id: int, kind: str, size: int) -> None:
         "size", flat=True
     )
     if len(sizes) >= MAX_UNFINISHED_JOBS[kind] or (sizes and sum(sizes) + size > MAX_ARCHIVE_BYTES):
-        raise Conflict(f"an earlier {kind} is still running: wait for it, or stop it")
+        raise Conflict(str(_STILL_RUNNING_MESSAGES[kind]))
     recent_ids = list(jobs.filter(id__gte=first_id_at(now - _DAY)).values_list("id", flat=True))
     if len(recent_ids) >= MAX_DAILY_JOBS[kind]:
         raise TooMany(
-            f"you can start {MAX_DAILY_JOBS[kind]} {kind}s a day: try again tomorrow",
+            _DAILY_LIMIT_MESSAGES[kind] % {"limit": MAX_DAILY_JOBS[kind]},
             retry_after=int((created_at(min(recent_ids)) + _DAY - now).total_seconds()) + 1,
         )

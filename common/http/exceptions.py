@@ -8,11 +8,13 @@ from typing import Any
 from django.core.exceptions import BadRequest, PermissionDenied, SuspiciousOperation
 from django.http import Http404, HttpRequest, JsonResponse, UnreadablePostError
 from django.http.multipartparser import MultiPartParserError
+from django.utils.translation import gettext as _
 from rest_framework import exceptions, status
 from rest_framework.response import Response
 from rest_framework_simplejwt.exceptions import AuthenticationFailed
 
 from common import errors
+from common.field_errors import name_field
 
 log = logging.getLogger(__name__)
 
@@ -49,7 +51,7 @@ def handle(error: Exception, context: Mapping[str, Any]) -> Response:
     """Serves as DRF's `EXCEPTION_HANDLER`. Logs unexpected errors and responds to them with 500."""
     if isinstance(error, errors.OUTAGES):
         log.warning("a dependency is down: %s", error)
-        error = errors.Unavailable(_OUTAGE_MESSAGE)
+        error = errors.Unavailable.of_backend(_OUTAGE_MESSAGE)
     error = to_service_error(error)
     if isinstance(error, errors.ServiceError):
         return _service_response(error)
@@ -66,14 +68,14 @@ def to_service_error(error: Exception) -> Exception:
     if isinstance(error, exceptions.ValidationError):
         return _convert_validation_error(error)
     if isinstance(error, AuthenticationFailed):
-        return errors.Unauthenticated("the token is invalid or has expired: log in again")
+        return errors.Unauthenticated(_("the token is invalid or has expired: log in again"))
     return error
 
 
 def _convert_validation_error(error: exceptions.ValidationError) -> errors.ServiceError:
     details: Any = error.get_full_details()
     if not isinstance(details, dict):
-        return errors.Malformed("the request is malformed")
+        return errors.Malformed(_("the request is malformed"))
     problems_by_field = {
         name: list(_flatten(field_details)) for name, field_details in details.items()
     }
@@ -83,7 +85,7 @@ def _convert_validation_error(error: exceptions.ValidationError) -> errors.Servi
     codes = {code for problems in problems_by_field.values() for _, code in problems}
     error_class = errors.Malformed if codes & _MALFORMED_CODES else errors.Invalid
     first_field = next(iter(fields))
-    return error_class(f"{first_field}: {fields[first_field][0]}", fields=fields)
+    return error_class(name_field(first_field, fields[first_field][0]), fields=fields)
 
 
 def _flatten(details: Any, prefix: str = "") -> Iterator[tuple[str, str]]:
@@ -114,6 +116,7 @@ def _service_response(error: errors.ServiceError) -> Response:
 def _to_drf(error: Exception) -> Exception:
     """Converts Django's exceptions to DRF's."""
     if isinstance(error, Http404):
+        # Only programs get this error.
         return exceptions.NotFound("not found")
     if isinstance(error, PermissionDenied):
         return exceptions.PermissionDenied("not allowed")

@@ -4,6 +4,7 @@ import re
 from typing import Any
 
 from django.core.validators import RegexValidator
+from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 
 from common.http.pagination import MAX_LIMIT
@@ -13,13 +14,17 @@ from common.ids import ID_PATTERN, parse_id
 class CommaListField(serializers.CharField):
     """Accepts up to `max_items` comma-separated items, and keeps them as one string."""
 
-    default_error_messages = {"required": "is required", "blank": "must not be empty"}  # noqa: RUF012
+    default_error_messages = {  # noqa: RUF012
+        "required": gettext_lazy("is required"),
+        "blank": gettext_lazy("must not be empty"),
+    }
 
     def __init__(
         self, item_pattern: str, noun: str, *, max_items: int = MAX_LIMIT, **kwargs: Any
     ) -> None:
         super().__init__(trim_whitespace=False, **kwargs)
         pattern = f"^{item_pattern}(,{item_pattern}){{0,{max_items - 1}}}$"
+        # Only programs get this error.
         self._message = f"must be 1 to {max_items} {noun}, separated by commas"
         self.validators.append(RegexValidator(re.compile(pattern), self._message))
 

@@ -18,12 +18,14 @@ from django.http import HttpRequest, QueryDict, UnreadablePostError
 from django.http.multipartparser import MultiPartParser, MultiPartParserError
 from django.urls import is_valid_path
 from django.utils.datastructures import MultiValueDict
+from django.utils.translation import gettext as _
 from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import extend_schema_field
 
 from common.errors import Invalid, Malformed, ServiceError, TooMany, Unauthenticated
 from common.http import transfers
 from common.http.serializers import TextField
+from common.languages import format_number
 from common.limits import media as limits
 from common.observability.metrics import UPLOADED_BYTES, UPLOADS_REFUSED
 from common.storage import uploads
@@ -135,13 +137,16 @@ def read_leading_fields(request: HttpRequest) -> QueryDict:
 @contextmanager
 def _upload_slot(sender_id: int | None) -> Iterator[int]:
     if sender_id is None:
-        raise Unauthenticated("an upload needs an account: log in first")
+        raise Unauthenticated(_("an upload needs an account: log in first"))
     with _lock:
         if _senders.count(sender_id) >= (max_uploads := limits.MAX_ARRIVING_PER_PERSON):
-            raise TooMany(f"you can upload {max_uploads} files at once: wait until one has arrived")
+            raise TooMany(
+                _("you can upload %(limit)s files at once: wait until one has arrived")
+                % {"limit": max_uploads}
+            )
         if not transfers.begin():
             UPLOADS_REFUSED.inc()
-            raise TooMany("too many uploads at once: try again in a moment")
+            raise TooMany(_("too many uploads at once: try again in a moment"))
         _senders.append(sender_id)
     try:
         yield sender_id
@@ -163,7 +168,7 @@ def _reserve_archive_space(size: int, sender_id: int) -> Iterator[None]:
         return
     with _lock:
         if sender_id in _archive_bytes or len(_archive_bytes) >= limits.MAX_ARRIVING_ARCHIVES:
-            raise TooMany("another large file is arriving: try again later", retry_after=60)
+            raise TooMany(_("another large file is arriving: try again later"), retry_after=60)
         _archive_bytes[sender_id] = size
         needed_bytes = 2 * sum(_archive_bytes.values())  # the temporary file and the stored copy
     try:
@@ -171,7 +176,7 @@ def _reserve_archive_space(size: int, sender_id: int) -> Iterator[None]:
             has_room = uploads.has_room(needed_bytes)
         if not has_room:
             UPLOADS_REFUSED.inc()
-            raise Invalid.of_field("file", "is too large for this site's free space")
+            raise Invalid.of_field("file", _("is too large for this site's free space"))
         yield
     finally:
         with _lock:
@@ -191,7 +196,10 @@ def _parse(request: HttpRequest) -> None:
     except OSError as error:
         raise uploads.report_failure(error) from error
     except TooManyFilesSent:
-        raise Invalid(f"a form has at most {settings.DATA_UPLOAD_MAX_NUMBER_FILES} files") from None
+        raise Invalid(
+            _("a form has at most %(limit)s files")
+            % {"limit": settings.DATA_UPLOAD_MAX_NUMBER_FILES}
+        ) from None
 
 
 def _set_form_data(request: Any, fields: QueryDict, files: "MultiValueDict[str, Any]") -> None:
@@ -199,9 +207,13 @@ def _set_form_data(request: Any, fields: QueryDict, files: "MultiValueDict[str, 
     request.POST, request._files = fields, files
 
 
-def _too_large(max_bytes: int, subject: str = "an upload") -> Invalid:
+def _too_large(max_bytes: int, *, lacks_length: bool = False) -> Invalid:
+    if lacks_length:
+        problem = _("is too large: an upload without a Content-Length has at most %(limit)s MB")
+    else:
+        problem = _("is too large: an upload has at most %(limit)s MB")
     megabytes = (max_bytes - _MAX_FIELD_BYTES) // limits.MEGABYTE
-    return Invalid.of_field("file", f"is too large: {subject} has at most {megabytes:,} MB")
+    return Invalid.of_field("file", problem % {"limit": format_number(megabytes)})
 
 
 class _CheckedBody:
@@ -220,17 +232,17 @@ class _CheckedBody:
         try:
             chunk = self._request.read(size)
         except UnreadablePostError:
-            raise Malformed("the upload was interrupted: try again") from None
+            raise Malformed(_("the upload was interrupted: try again")) from None
         self._received_bytes += len(chunk)
         if self._received_bytes > max(self._declared_bytes, MAX_BYTES):
             if find_max_bytes(self._request.path_info) > MAX_BYTES:
-                raise _too_large(MAX_BYTES, "an upload without a Content-Length")
+                raise _too_large(MAX_BYTES, lacks_length=True)
             raise _too_large(MAX_BYTES)
         if not chunk and self._received_bytes < self._declared_bytes:
-            raise Malformed("the upload was interrupted: try again")
+            raise Malformed(_("the upload was interrupted: try again"))
         allowed_seconds = self._received_bytes / limits.MIN_UPLOAD_BYTES_PER_SECOND
         if time.monotonic() > self._grace_ends + allowed_seconds:
-            raise Malformed("the upload is too slow: try again on a better connection")
+            raise Malformed(_("the upload is too slow: try again on a better connection"))
         return chunk
 
 

@@ -5,12 +5,15 @@ from functools import cache
 from typing import Any
 
 from django.http import HttpRequest
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 from rest_framework.fields import empty
 from rest_framework.request import Request
 
 from common.http.json import JSON, StrictJSONParser, read_json
 from common.ids import parse_id
+from common.languages import current_language
 from common.limits.passwords import MAX_UNNORMALIZED_LENGTH
 from common.text.invisible import breaks_line, is_invisible
 from common.text.lines import with_lf
@@ -32,12 +35,13 @@ class StrictSerializer(serializers.Serializer[Any]):
             )
         unknown_names = [name for name in data if name not in self.fields]
         if unknown_names:
+            # Only programs get this error.
             raise serializers.ValidationError(
                 {name: ["is an unknown field"] for name in unknown_names}, code="unknown"
             )
         if self.needs_one_of and data.keys().isdisjoint(self.needs_one_of):
             raise serializers.ValidationError(
-                {self.needs_one_of[0]: ["is required"]}, code="required"
+                {self.needs_one_of[0]: [_("is required")]}, code="required"
             )
         return super().to_internal_value(data)
 
@@ -46,12 +50,12 @@ class TextField(serializers.CharField):
     """Accepts strings only. Strips white space and converts line breaks to LF."""
 
     default_error_messages = {  # noqa: RUF012
-        "required": "is required",
+        "required": gettext_lazy("is required"),
         "null": "must not be null",
         "wrong_type": "must be a string",
-        "blank": "must not be empty",
-        "min_length": "must have at least {min_length} characters",
-        "max_length": "must have at most {max_length} characters",
+        "blank": gettext_lazy("must not be empty"),
+        "min_length": gettext_lazy("must have at least {min_length} characters"),
+        "max_length": gettext_lazy("must have at most {max_length} characters"),
     }
 
     def to_internal_value(self, data: Any) -> str:
@@ -76,7 +80,7 @@ class OwnPasswordField(TextField):
 class IdField(TextField):
     """Accepts an id in a string."""
 
-    default_error_messages = {"invalid": "is not an id"}  # noqa: RUF012
+    default_error_messages = {"invalid": gettext_lazy("is not an id")}  # noqa: RUF012
 
     def to_internal_value(self, data: Any) -> str:
         text = super().to_internal_value(data)
@@ -88,11 +92,11 @@ class IdField(TextField):
 class ListField(serializers.ListField):
     default_error_messages = {  # noqa: RUF012
         "null": "must not be null",
-        "required": "is required",
+        "required": gettext_lazy("is required"),
         "not_a_list": "must be a list",
-        "empty": "must not be empty",
-        "min_length": "must have at least {min_length} items",
-        "max_length": "must have at most {max_length} items",
+        "empty": gettext_lazy("must not be empty"),
+        "min_length": gettext_lazy("must have at least {min_length} items"),
+        "max_length": gettext_lazy("must have at most {max_length} items"),
     }
 
 
@@ -100,8 +104,10 @@ class LineField(TextField):
     """A text that is shown on one line, so it may neither break the line nor be invisible."""
 
     default_error_messages = {  # noqa: RUF012
-        "breaks_line": "must not contain direction marks, control characters or line breaks",
-        "invisible": "must contain a visible character",
+        "breaks_line": gettext_lazy(
+            "must not contain direction marks, control characters or line breaks"
+        ),
+        "invisible": gettext_lazy("must contain a visible character"),
     }
 
     def to_internal_value(self, data: Any) -> str:
@@ -114,7 +120,7 @@ class LineField(TextField):
 
 
 class LanguageField(TextField):
-    default_error_messages = {"invalid": "must be an ISO 639 code, such as en"}  # noqa: RUF012
+    default_error_messages = {"invalid": gettext_lazy("must be an ISO 639 code, such as en")}  # noqa: RUF012
 
     def to_internal_value(self, data: Any) -> str:
         text = super().to_internal_value(data)
@@ -142,9 +148,9 @@ class CountField(serializers.IntegerField):
 
     default_error_messages = {  # noqa: RUF012
         "null": "must not be null",
-        "wrong_type": "must be an integer",
-        "min_value": "must be {min_value} or more",
-        "max_value": "must be {max_value} or less",
+        "wrong_type": gettext_lazy("must be an integer"),
+        "min_value": gettext_lazy("must be {min_value} or more"),
+        "max_value": gettext_lazy("must be {max_value} or less"),
     }
 
     def to_internal_value(self, data: Any) -> int:
@@ -160,7 +166,7 @@ class OptionField(serializers.ChoiceField):
     default_error_messages = {  # noqa: RUF012
         "null": "must not be null",
         "wrong_type": "must be a string",
-        "invalid_choice": "must be one of {options}",
+        "invalid_choice": gettext_lazy("must be one of {options}"),
     }
 
     def to_internal_value(self, data: Any) -> str:
@@ -182,9 +188,10 @@ def read_body(
 
 
 def validate(serializer_class: type[StrictSerializer], data: Any) -> dict[str, Any]:
-    serializer, names = _get_minimal_serializer(serializer_class)
+    language = current_language()
+    serializer, names = _get_minimal_serializer(serializer_class, language)
     if not isinstance(data, dict) or not names.issuperset(data):
-        serializer = _get_serializer(serializer_class)
+        serializer = _get_serializer(serializer_class, language)
     fields: dict[str, Any] = serializer.run_validation(data)
     return fields
 
@@ -201,14 +208,17 @@ def _parse_plain_request(request: HttpRequest) -> Any:
 
 
 @cache
-def _get_serializer(serializer_class: type[StrictSerializer]) -> StrictSerializer:
-    """Returns a shared instance, because creating a serializer costs more than validating."""
+def _get_serializer(serializer_class: type[StrictSerializer], language: str) -> StrictSerializer:
+    """Returns a shared instance, because creating a serializer costs more than validating.
+
+    Each language has its own, because DRF keeps a limit's message once it is formatted.
+    """
     return serializer_class()
 
 
 @cache
 def _get_minimal_serializer(
-    serializer_class: type[StrictSerializer],
+    serializer_class: type[StrictSerializer], language: str
 ) -> tuple[StrictSerializer, frozenset[str]]:
     """Returns a serializer without the optional fields, and the names of its remaining fields.
 

@@ -26,6 +26,8 @@ from typing import Any, NamedTuple
 
 from django.conf import settings
 from django.http import HttpRequest
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 from rest_framework.request import Request
 from rest_framework.throttling import BaseThrottle
 
@@ -167,12 +169,24 @@ def count_items(scope: str, owner: str, item_count: int, *, field: str) -> None:
     if rate is None:
         return
     if item_count > rate.tokens:  # waiting would not help
-        raise Invalid.of_field(field, f"must have at most {rate.tokens} items on this site")
+        raise Invalid.of_field(
+            field, _("must have at most %(limit)s items on this site") % {"limit": rate.tokens}
+        )
     for spent_count in range(item_count):
         if local_tokens.spend(scope, owner, rate).wait:
             local_tokens.refund(scope, owner, rate, spent_count)
             wait = _round_up((item_count - spent_count) * rate.seconds / rate.tokens)
-            raise TooMany(f"too many requests: try again in {wait} seconds", retry_after=wait)
+            raise too_many_requests(wait)
+
+
+def too_many_requests(seconds: int) -> TooMany:
+    # The API says "1 seconds", too, and its clients may rely on that.
+    message = ngettext(
+        "too many requests: try again in %(num)s seconds",
+        "too many requests: try again in %(num)s seconds",
+        seconds,
+    )
+    return TooMany(message % {"num": seconds}, retry_after=seconds)
 
 
 def count_ip_address(scope: str, ip_address: str) -> Verdict | None:

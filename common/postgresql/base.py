@@ -132,7 +132,7 @@ class DatabaseWrapper(SharingWrapper):
                 if waiting.hung_recently():  # a pooler accepts connections while its server hangs
                     _ping(connection)
         except Unavailable as error:
-            raise psycopg2.OperationalError(error.message) from None
+            raise psycopg2.OperationalError(str(error)) from None
         return connection
 
     def init_connection_state(self) -> None:

@@ -42,7 +42,7 @@ class Connection(redis.Connection):
             with breaker(self.host, self.port).guard():
                 super().connect_check_health(*args, **kwargs)
         except Unavailable as error:
-            raise redis.ConnectionError(error.message) from None
+            raise redis.ConnectionError(str(error)) from None
 
     def _connect(self) -> socket:
         """Opens the socket and keeps it for `receive`. redis-py lets subclasses override this."""

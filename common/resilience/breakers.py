@@ -39,7 +39,7 @@ class Breaker:
                 yield
             return
         if state == STATE_OPEN or not self._trial_lock.acquire(blocking=False):
-            raise Unavailable(
+            raise Unavailable.of_backend(
                 f"{self._name} does not answer; next attempt within {PAUSE_SECONDS} s"
             )
         try:

@@ -12,6 +12,7 @@ from django.conf import settings
 from django.core.management.base import CommandError
 from django.db import connections
 from django.utils.module_loading import import_string
+from django.utils.translation import gettext as _
 
 from common.errors import OUTAGES, NotFound, Unavailable
 
@@ -35,7 +36,9 @@ def require_checked_mark() -> None:
         _check_mark()
     except CommandError as error:
         log.error("%s", error)
-        raise Unavailable("the site is not configured correctly; its log says why") from None
+        raise Unavailable.of_backend(
+            "the site is not configured correctly; its log says why"
+        ) from None
 
 
 def _check_mark() -> None:
@@ -47,4 +50,4 @@ def _check_mark() -> None:
 def require_members_only() -> None:
     """Raises `NotFound` on a public site, which lacks the features for a club."""
     if not settings.MEMBERS_ONLY:
-        raise NotFound("only a members-only site has this")
+        raise NotFound(_("only a members-only site has this"))

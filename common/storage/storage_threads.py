@@ -24,4 +24,4 @@ def storage_slot() -> AbstractContextManager[None]:
 
 def _report_stall() -> Unavailable:
     STORAGE_FAILURES.inc()
-    return Unavailable("the storage of files is slow: try again later")
+    return Unavailable.of_backend("the storage of files is slow: try again later")

@@ -126,7 +126,7 @@ def report_failure(error: Exception) -> Unavailable:
     """Logs and counts a failure of the storage. Returns the error for the client."""
     log.warning("the storage of files failed: %s", error)
     STORAGE_FAILURES.inc()
-    return Unavailable("files can't be stored or read now: try again later")
+    return Unavailable.of_backend("files can't be stored or read now: try again later")
 
 
 def _list_storage_errors() -> tuple[type[Exception], ...]:

@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from django.core import signing
 from django.utils.crypto import salted_hmac
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid
 from common.ids import new_id
@@ -34,7 +35,7 @@ def read_export_link(link: str) -> ExportLink:
 
 
 def outdated_link_error() -> Invalid:
-    return Invalid.of_field("link", "is no longer valid; ask an administrator for a new one")
+    return Invalid.of_field("link", _("is no longer valid; ask an administrator for a new one"))
 
 
 def _fingerprint(email: str) -> str:

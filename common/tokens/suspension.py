@@ -7,11 +7,13 @@ It allows nothing else.
 from datetime import timedelta
 
 from django.core import signing
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
 
 from common.errors import Unauthenticated
 
 # The error message for an attempt to log in to a suspended account.
-SUSPENDED_MESSAGE = "this account is suspended"
+SUSPENDED_MESSAGE = gettext_noop("this account is suspended")
 TOKEN_LIFETIME = timedelta(hours=1)
 _SALT = "suspension"
 
@@ -25,4 +27,4 @@ def read_token(token: str) -> int:
     try:
         return int(signing.loads(token, salt=_SALT, max_age=TOKEN_LIFETIME))
     except signing.BadSignature:
-        raise Unauthenticated("the token is invalid or has expired; log in again") from None
+        raise Unauthenticated(_("the token is invalid or has expired; log in again")) from None

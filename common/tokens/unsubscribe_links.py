@@ -2,6 +2,7 @@
 
 from django.conf import settings
 from django.core import signing
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid
 
@@ -19,7 +20,7 @@ def read_unsubscribe_link(link: str, kind: str = UNREAD) -> int:
         return int(_signer(kind).unsign(link))
     except signing.BadSignature:
         raise Invalid.of_field(
-            "link", "is not valid; turn the e-mails off in the settings"
+            "link", _("is not valid; turn the e-mails off in the settings")
         ) from None
 
 

@@ -6,7 +6,7 @@ import sys
 from django.conf.locale import LANG_INFO
 from django.utils.translation import to_language, to_locale
 
-from deploy.translations import catalogues, faulty_entries, unmarked_words
+from deploy.translations import catalogues, faulty_entries, unmarked_errors, unmarked_words
 
 
 def read_locale(code: str) -> str:
@@ -23,8 +23,11 @@ def main() -> None:
 
     if arguments.update:
         print(*catalogues.update([arguments.add] if arguments.add else []), sep="\n")
-    checks = [faulty_entries] if arguments.update else [unmarked_words, faulty_entries]
-    sys.exit("\n".join(problem for check in checks for problem in check.find_problems()) or None)
+    problems = [*faulty_entries.find_problems()]
+    if not arguments.update:
+        problems += [*unmarked_words.find_problems(), *unmarked_errors.find_problems()]
+    sys.exit("
+".join(problems) or None)
 
 
 main()

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from django.conf import settings
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid, NotFound, TooMany, Unavailable
 from common.http import waiting
@@ -50,9 +51,9 @@ def start_lookup(caller: SignedIn, query: str) -> Json:
     """
     query, host = _parse(query)
     if not host:
-        raise Invalid.of_field("query", "must be a handle or an https URL of another server")
+        raise Invalid.of_field("query", _("must be a handle or an https URL of another server"))
     if not site.is_active() or not policies.may_talk_to(host):
-        raise NotFound("this site does not federate with that server")
+        raise NotFound(_("this site does not federate with that server"))
     row = Lookup(user_id=caller.viewer_id, query=query)
     lanes.add(row, lanes.lane_of(Job.LOOK_UP, host))
     return _serialize(row)
@@ -90,7 +91,7 @@ def _read(caller: SignedIn, lookup_id: str) -> Json:
     recent_rows = Lookup.objects.filter(id__gte=first_id_at(timezone.now() - LOOKUP_LIFETIME))
     row = recent_rows.filter(id=require_id(lookup_id, "look-up"), user_id=caller.viewer_id).first()
     if not row or (row.tweet_id and not tweets.get_readable([row.tweet_id], viewer_id=row.user_id)):
-        raise NotFound("the look-up has found nothing")
+        raise NotFound(_("the look-up has found nothing"))
     return _serialize(row)
 
 

@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 from django.forms import BooleanField
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import reverse
+from django.utils.translation import gettext as _
 
 from common.admin import MAX_SELECTED, LargeTableAdmin
 from common.errors import Unavailable
@@ -50,11 +51,14 @@ class ContentAdmin(LargeTableAdmin):
         try:
             owners = enforcement.get_standings(set(selection.values_list("user_id", flat=True)))
         except Unavailable:
-            messages.error(request, "Nothing was deleted, because accounts is down. Try again.")
+            # Translators: "accounts" is a part of the site. Say so, and leave out its name.
+            messages.error(request, _("Nothing was deleted, because accounts is down. Try again."))
             return True
         staff = sorted(f"@{owner.username}" for owner in owners.values() if owner.is_staff)
         if staff:
             names = ", ".join(staff)
-            problem = f"Nothing was deleted. Only an administrator can act on {names}."
+            problem = _("Nothing was deleted. Only an administrator can act on %(names)s.") % {
+                "names": names
+            }
             messages.error(request, problem)
         return bool(staff)

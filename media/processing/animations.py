@@ -14,7 +14,7 @@ from common.limits import media as limits
 from . import truncation
 from .colours import in_srgb
 from .opening import in_plain_mode, open_image
-from .results import Refused
+from .results import Refused, gettext_noop
 from .video_checks import check_length, check_size, open_video
 
 _MILLISECOND = Fraction(1, 1000)
@@ -34,8 +34,11 @@ def check(source: Path, format: str) -> None:
         _check_length(frames, 0)
         if frames * image.width * image.height > limits.MAX_ANIMATION_MEGAPIXELS * 1_000_000:
             raise Refused(
-                f"is too large: all frames together may have {limits.MAX_ANIMATION_MEGAPIXELS:,} "
-                "megapixels at most; send it as a video"
+                gettext_noop(
+                    "is too large: all frames together may have %(limit)s megapixels at most; "
+                    "send it as a video"
+                ),
+                limit=limits.MAX_ANIMATION_MEGAPIXELS,
             )
     image.load()
 

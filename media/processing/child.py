@@ -18,9 +18,16 @@ from typing import Any
 from common.limits import media as limits
 
 from . import formats, images, logos, opening, truncation
-from .results import DAMAGED_MESSAGE, Crop, Pending, Processed, Refused
+from .results import DAMAGED_MESSAGE, Crop, Pending, Processed, Refused, gettext_noop
 
 _MACHINE_FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EMFILE, errno.EACCES)
+_OUT_OF_MEMORY_MESSAGE = gettext_noop("needs more than %(limit)s MB of memory; try a smaller one")
+_TOO_LARGE_MESSAGES = {
+    "logo": gettext_noop("is too large: a logo may have %(limit)s MB at most"),
+    "picture": gettext_noop("is too large: a picture may have %(limit)s MB at most"),
+    "animation": gettext_noop("is too large: an animation may have %(limit)s MB at most"),
+    "video": gettext_noop("is too large: a video may have %(limit)s MB at most"),
+}
 
 _is_working = threading.Event()
 
@@ -50,14 +57,14 @@ def _run_job(job: dict[str, Any]) -> dict[str, Any]:
         if job["task"] == "preview":
             return {"preview": _preview(source, folder)}
         if job["task"] == "logo":
-            _check_bytes(source, limits.MAX_LOGO_BYTES, "a logo")
+            _check_bytes(source, limits.MAX_LOGO_BYTES, "logo")
             return {"images": logos.render(source, folder)}
         return asdict(_process(source, folder, job["purpose"], job["crop"]))
     except Refused as refusal:
-        return {"refused": str(refusal)}
+        return {"refused": refusal.text, "values": refusal.values}
     except MemoryError:
-        megabytes = limits.DECODER_BYTES // limits.MEGABYTE
-        return {"refused": f"needs more than {megabytes} MB of memory; try a smaller one"}
+        megabytes = str(limits.DECODER_BYTES // limits.MEGABYTE)
+        return {"refused": _OUT_OF_MEMORY_MESSAGE, "values": {"limit": megabytes}}
     except Exception as error:  # decoders raise errors of all types for a bad file
         if isinstance(error, OSError) and error.errno in _MACHINE_FAULTS:
             return {"outage": str(error)}
@@ -71,8 +78,8 @@ def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Pro
     profile_size = limits.PROFILE_SIZES.get(purpose)
     if format in formats.VIDEO_FORMATS:
         if profile_size or purpose == "link":
-            raise Refused("must be a picture, not a video")
-        _check_bytes(source, limits.MAX_VIDEO_BYTES, "a video")
+            raise Refused(gettext_noop("must be a picture, not a video"))
+        _check_bytes(source, limits.MAX_VIDEO_BYTES, "video")
         _require_ffmpeg()
         from . import video_checks
 
@@ -87,7 +94,7 @@ def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Pro
 
         animations.check(source, format)
         return Pending("gif")
-    _check_bytes(source, limits.MAX_IMAGE_BYTES, "a picture")
+    _check_bytes(source, limits.MAX_IMAGE_BYTES, "picture")
     return images.convert(source, format, folder, profile_size, crop)
 
 
@@ -98,11 +105,11 @@ def _is_animation(source: Path, format: str) -> bool:
     still image of their first frame.
     """
     if format == "gif":
-        _check_bytes(source, limits.MAX_VIDEO_BYTES, "an animation")
+        _check_bytes(source, limits.MAX_VIDEO_BYTES, "animation")
         return len(truncation.read_gif_frames(source)) > 1
     if format not in ("png", "webp", "avif") or not find_spec("av"):
         return False
-    _check_bytes(source, limits.MAX_IMAGE_BYTES, "a picture")  # Pillow holds all of it in memory
+    _check_bytes(source, limits.MAX_IMAGE_BYTES, "picture")  # Pillow holds all of it in memory
     return getattr(opening.open_image(source, format).image, "n_frames", 1) > 1
 
 
@@ -139,12 +146,14 @@ def _read_page(source: Path, folder: Path, job: dict[str, Any]) -> Path:
 
 def _require_ffmpeg() -> None:
     if not find_spec("av"):
-        raise Refused("is a video or an animation, which this site cannot read; send a picture")
+        raise Refused(
+            gettext_noop("is a video or an animation, which this site cannot read; send a picture")
+        )
 
 
-def _check_bytes(source: Path, limit: int, noun: str) -> None:
+def _check_bytes(source: Path, limit: int, kind: str) -> None:
     if source.stat().st_size > limit:
-        raise Refused(f"is too large: {noun} may have {limit // limits.MEGABYTE} MB at most")
+        raise Refused(_TOO_LARGE_MESSAGES[kind], limit=limit // limits.MEGABYTE)
 
 
 def _limit_resources() -> None:

@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from .results import UNKNOWN_TYPE_MESSAGE, Refused
+from .results import UNKNOWN_TYPE_MESSAGE, Refused, gettext_noop
 
 VIDEO_FORMATS = ("mov", "matroska")  # FFmpeg's names; they include MP4 and WebM
 
@@ -25,7 +25,7 @@ def detect(source: Path) -> str:
     with source.open("rb") as file:
         start = file.read(40)
     if not start:
-        raise Refused("is empty")
+        raise Refused(gettext_noop("is empty"))
     for name, signature in _SIGNATURES.items():
         if re.match(signature, start, re.DOTALL):
             return name

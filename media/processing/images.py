@@ -13,7 +13,7 @@ from common.limits import media as limits
 
 from .colours import in_srgb
 from .opening import in_plain_mode, open_image
-from .results import Crop, Processed, Refused
+from .results import Crop, Processed, Refused, gettext_noop
 
 Size = tuple[int, int]
 
@@ -59,11 +59,11 @@ def convert_for_link(source: Path, format: str, folder: Path) -> Processed:
     image, colours, rotation = open_image(source, format)
     size = fit_size(image.size, limits.SMALL_PREVIEW_SIDE)
     if min(size) < _MIN_LINK_SIDE:
-        raise Refused("is too small or too narrow")
+        raise Refused(gettext_noop("is too small or too narrow"))
     if format == "jpeg" and "progressive" not in image.info:  # progressive JPEGs decode in full
         image.draft(None, size)
     if image.width * image.height > limits.MAX_LINK_PIXELS:
-        raise Refused(f"has more than {limits.MAX_LINK_PIXELS:,} pixels")
+        raise Refused(gettext_noop("has more than %(limit)s pixels"), limit=limits.MAX_LINK_PIXELS)
 
     image = in_plain_mode(image).resize(size, Image.Resampling.LANCZOS)
     if rotation is not None:

@@ -10,7 +10,7 @@ from . import formats
 from .colours import in_srgb
 from .images import Size, fit_size
 from .opening import in_plain_mode, open_image
-from .results import Refused
+from .results import Refused, gettext_noop
 
 
 class _Layout(NamedTuple):
@@ -36,7 +36,7 @@ def render(source: Path, folder: Path) -> list[Path]:
     logo = _read(source)
     images = {folder / f"{kind}.png": _draw(logo, layout) for kind, layout in _LAYOUTS.items()}
     if not any(images[folder / "512.png"].convert("L").histogram()[:_MAX_VISIBLE_BRIGHTNESS]):
-        raise Refused("is invisible on a white background; use a darker version")
+        raise Refused(gettext_noop("is invisible on a white background; use a darker version"))
     for path, image in images.items():
         image.save(path)
     return list(images)
@@ -56,7 +56,7 @@ def _detect_format(source: Path) -> str:
     with suppress(Refused):
         if (format := formats.detect(source)) in ("png", "jpeg", "webp"):
             return format
-    raise Refused("must be a PNG, JPEG or WebP image; export an SVG as PNG first")
+    raise Refused(gettext_noop("must be a PNG, JPEG or WebP image; export an SVG as PNG first"))
 
 
 def _draw(logo: Image.Image, layout: _Layout) -> Image.Image:

@@ -14,10 +14,10 @@ from common.limits import media as limits
 
 from . import avifs, pngs, truncation
 from .colours import Colours
-from .results import DAMAGED_MESSAGE, Refused
+from .results import DAMAGED_MESSAGE, Refused, gettext_noop
 
-_TOO_MANY_PIXELS_MESSAGE = (
-    f"is too large: a picture may have {limits.MAX_MEGAPIXELS} megapixels at most"
+_TOO_MANY_PIXELS_MESSAGE = gettext_noop(
+    "is too large: a picture may have %(limit)s megapixels at most"
 )
 # Pillow does not read this box of an AVIF. The first such box belongs to the main image.
 _NCLX = re.compile(rb"colrnclx\0(.)\0(.)", re.DOTALL)
@@ -79,10 +79,10 @@ def _open(source: Path | bytes, format: str) -> ImageFile.ImageFile:
         with warnings.catch_warnings(action="error", category=Image.DecompressionBombWarning):
             image = Image.open(file, formats=[format])
     except (Image.DecompressionBombError, Image.DecompressionBombWarning):
-        raise Refused(_TOO_MANY_PIXELS_MESSAGE) from None
+        raise Refused(_TOO_MANY_PIXELS_MESSAGE, limit=limits.MAX_MEGAPIXELS) from None
     if math.prod(image.size) // 1_000_000 > limits.MAX_MEGAPIXELS:
         image.close()
-        raise Refused(_TOO_MANY_PIXELS_MESSAGE)
+        raise Refused(_TOO_MANY_PIXELS_MESSAGE, limit=limits.MAX_MEGAPIXELS)
     return image
 
 
@@ -169,7 +169,9 @@ def _open_avif(source: Path) -> OpenedImage:
     from PIL import AvifImagePlugin
 
     if not AvifImagePlugin.SUPPORTED:
-        raise Refused("is an AVIF picture, which this site cannot read; send it as JPEG")
+        raise Refused(
+            gettext_noop("is an AVIF picture, which this site cannot read; send it as JPEG")
+        )
     AvifImagePlugin.DEFAULT_MAX_THREADS = limits.DECODER_THREADS
     content = source.read_bytes()
     nclx = _NCLX.search(content, 0, _AVIF_HEADER_BYTES)
@@ -184,5 +186,7 @@ def _register_heif() -> None:
     try:
         from pillow_heif.as_plugin import register_heif_opener
     except ImportError:
-        raise Refused("is a HEIC picture, which this site cannot read; send it as JPEG") from None
+        raise Refused(
+            gettext_noop("is a HEIC picture, which this site cannot read; send it as JPEG")
+        ) from None
     register_heif_opener(thumbnails=False, depth_images=False, aux_images=False)

@@ -15,7 +15,7 @@ from typing import Any
 
 from common.limits import media as limits
 
-from .results import Busy, Crop, Interrupted, Page, Pending, Processed, Refused
+from .results import Busy, Crop, Interrupted, Page, Pending, Processed, Refused, gettext_noop
 
 logger = logging.getLogger(__name__)
 
@@ -42,7 +42,9 @@ _FILE_FAULT_KILOBYTES = 300_000
 # The time limit for parsing an HTML page. A real page takes some milliseconds, and other previews
 # wait while a malicious page is parsed.
 _PAGE_SECONDS = 2
-_TOO_BUSY_MESSAGE = "the server is too busy to process the file; try again in a moment"
+_TOO_BUSY_MESSAGE = gettext_noop(
+    "the server is too busy to process the file; try again in a moment"
+)
 
 
 def process(
@@ -112,7 +114,7 @@ class _Decoder:
         if not self._exchange(b"", limits.DECODER_START_SECONDS):
             self.close()
             logger.error("a decoder did not start: exit code %s", self.child.returncode)
-            raise Busy("pictures cannot be processed right now")
+            raise Busy(gettext_noop("pictures cannot be processed right now"))
 
     def run(
         self, job: dict[str, Any], source: Path, folder: Path, seconds: float
@@ -129,13 +131,16 @@ class _Decoder:
         if time.monotonic() >= deadline:
             if cpu_seconds - self._cpu_seconds < FILE_FAULT_CPU_SHARE * seconds:
                 raise Interrupted(_TOO_BUSY_MESSAGE)
-            raise Refused(f"takes more than {seconds} seconds to process; try a smaller one")
+            raise Refused(
+                gettext_noop("takes more than %(limit)s seconds to process; try a smaller one"),
+                limit=str(seconds),
+            )
         if self.child.returncode == -signal.SIGKILL and kilobytes < _FILE_FAULT_KILOBYTES:
             raise Interrupted(_TOO_BUSY_MESSAGE)
         if self.child.returncode == -signal.SIGTERM:
-            raise Busy("the server is restarting; try again in a moment")
+            raise Busy(gettext_noop("the server is restarting; try again in a moment"))
         logger.warning("a decoder ended with exit code %s", self.child.returncode)
-        raise Refused("is damaged, or too large to process")
+        raise Refused(gettext_noop("is damaged, or too large to process"))
 
     def close(self) -> None:
         with self.child:
@@ -188,7 +193,7 @@ def _run_quick_job(
     job: dict[str, Any], source: Path, folder: Path, seconds: float | None = None
 ) -> dict[str, Any]:
     if not _slots.acquire(timeout=limits.DECODER_WAIT_SECONDS):
-        raise Busy("too many pictures are being processed; try again in a moment")
+        raise Busy(gettext_noop("too many pictures are being processed; try again in a moment"))
     try:
         decoder = _take_decoder()
         try:
@@ -212,10 +217,10 @@ def _take_decoder() -> _Decoder:
 
 def _raise_failure(response: dict[str, Any]) -> None:
     if "refused" in response:
-        raise Refused(response["refused"])
+        raise Refused(response["refused"], **response.get("values", {}))
     if "outage" in response:
         logger.error("a decoder cannot use its files: %s", response["outage"])
-        raise Busy("pictures cannot be processed right now")
+        raise Busy(gettext_noop("pictures cannot be processed right now"))
 
 
 def _result(response: dict[str, Any], folder: Path) -> Processed:

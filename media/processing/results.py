@@ -1,5 +1,6 @@
 """The outcomes of processing."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -12,14 +13,34 @@ CONTENT_TYPES = {
     ".mp4": "video/mp4",
 }
 
-UNKNOWN_TYPE_MESSAGE = (
+
+def gettext_noop(text: str) -> str:
+    """Marks a text like Django's function of this name. `media.services.refusals` translates it."""
+    return text
+
+
+UNKNOWN_TYPE_MESSAGE = gettext_noop(
     "must be a picture (JPEG, PNG, GIF, WebP, AVIF, HEIC, BMP) or a video (MP4, MOV, WebM, MKV)"
 )
-DAMAGED_MESSAGE = "is damaged or incomplete"
+DAMAGED_MESSAGE = gettext_noop("is damaged or incomplete")
 
 
 class Refused(Exception):
-    """The file is at fault. The message is shown to the user after the words "the file"."""
+    """The file is at fault. The message is shown to the user after the words "the file".
+
+    The text and its values stay apart, so that the text can be translated.
+    """
+
+    def __init__(self, text: str, **values: int | str) -> None:
+        self.text, self.values = text, values
+        super().__init__(self.fill_in(text, "{:,}".format))
+
+    def fill_in(self, text: str, format_number: Callable[[int], str]) -> str:
+        """Groups the digits of integers, and leaves strings as they are."""
+        return text % {
+            name: format_number(value) if isinstance(value, int) else value
+            for name, value in self.values.items()
+        }
 
 
 class Busy(Exception):

@@ -10,7 +10,7 @@ from av.container import InputContainer
 from common.limits import media as limits
 
 from . import formats, truncation
-from .results import DAMAGED_MESSAGE, UNKNOWN_TYPE_MESSAGE, Refused
+from .results import DAMAGED_MESSAGE, UNKNOWN_TYPE_MESSAGE, Refused, gettext_noop
 
 # FFmpeg has hundreds of decoders. Only these are allowed, which cover cameras, browsers and
 # editors.
@@ -95,20 +95,25 @@ def check_length(frames: int, seconds: float, *, max_frames: int | None = None) 
     """Refuses too many seconds or frames. By default, the frame rate limits the frames."""
     if frames > (max_frames or max(limits.MAX_FRAMES, limits.MAX_FRAME_RATE * (seconds + 1))):
         raise Refused(
-            f"has too many frames: an animation may have {limits.MAX_FRAMES:,} frames, and a video "
-            f"{limits.MAX_FRAME_RATE} a second"
+            gettext_noop(
+                "has too many frames: an animation may have %(limit)s frames, "
+                "and a video %(rate)s a second"
+            ),
+            limit=limits.MAX_FRAMES,
+            rate=limits.MAX_FRAME_RATE,
         )
     if int(seconds) > limits.MAX_VIDEO_SECONDS:
         raise Refused(
-            f"is too long: a video or an animation may have {limits.MAX_VIDEO_SECONDS} seconds "
-            "at most"
+            gettext_noop("is too long: a video or an animation may have %(limit)s seconds at most"),
+            limit=limits.MAX_VIDEO_SECONDS,
         )
 
 
 def check_size(width: int, height: int) -> None:
     if width * height // 1_000_000 > limits.MAX_VIDEO_MEGAPIXELS:
         raise Refused(
-            f"is too large: a video may have {limits.MAX_VIDEO_MEGAPIXELS} megapixels (6K) at most"
+            gettext_noop("is too large: a video may have %(limit)s megapixels (6K) at most"),
+            limit=limits.MAX_VIDEO_MEGAPIXELS,
         )
 
 
@@ -119,7 +124,7 @@ def _video_of(container: InputContainer) -> av.VideoStream:
             stream.codec_context.options = dict(_DECODER_OPTIONS)
             stream.codec_context.thread_count = limits.DECODER_THREADS
             return stream
-    raise Refused("has no video that this site can read; send it as MP4 with H.264")
+    raise Refused(gettext_noop("has no video that this site can read; send it as MP4 with H.264"))
 
 
 def _audio_of(container: InputContainer) -> av.AudioStream | None:
@@ -127,5 +132,5 @@ def _audio_of(container: InputContainer) -> av.AudioStream | None:
         if stream.codec_context and stream.codec_context.name in _AUDIO_DECODERS:
             return stream
     if container.streams.audio:
-        raise Refused("has sound that this site cannot read; send it as MP4 with AAC")
+        raise Refused(gettext_noop("has sound that this site cannot read; send it as MP4 with AAC"))
     return None

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.batches import batched
 from common.database.transactions import atomic
@@ -42,17 +43,21 @@ def claim(ids: Sequence[int], *, owner_id: int, purpose: str) -> list[Media]:
 
 def _find_problem(ids: Sequence[int], own_uploads: dict[int, Media], purpose: str) -> str | None:
     if len(set(ids)) < len(ids):
-        return "must not name an upload twice"
+        return _("must not name an upload twice")
     if len(own_uploads) < len(ids):
-        return "there is no such upload; upload the file again"
+        return _("there is no such upload; upload the file again")
     for media in own_uploads.values():
         if media.purpose != purpose:
-            return f"must be uploaded with the purpose {purpose}"
+            return _("must be uploaded with the purpose %(purpose)s") % {"purpose": purpose}
         if media.state != State.READY:
-            return media.error or "the video is still being processed; try again when it is ready"
+            return _(media.error) or _(
+                "the video is still being processed; try again when it is ready"
+            )
     are_images = all(media.kind == "image" for media in own_uploads.values())
     if len(ids) > (MAX_PER_TWEET if are_images else 1):
-        return f"must be at most {MAX_PER_TWEET} images, or one video or animated GIF"
+        return _("must be at most %(limit)s images, or one video or animated GIF") % {
+            "limit": MAX_PER_TWEET
+        }
     return None
 
 

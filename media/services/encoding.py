@@ -13,6 +13,7 @@ from typing import Any
 from django.db import connections
 from django.db.models import F
 from django.utils import timezone
+from django.utils.translation import gettext_noop
 
 from common.errors import OUTAGES, Unavailable
 from grpc_services.clients.imports import UPLOAD_KEY_PREFIX
@@ -33,7 +34,7 @@ _MAX_REMOTE_VIDEO_ATTEMPTS = 2
 # Mastodon sends a GIF as a silent video, so one of up to this length plays in a loop.
 _MAX_GIF_SECONDS = 60
 
-_LOST_MESSAGE = "the file could not be processed; upload it again"
+_LOST_MESSAGE = gettext_noop("the file could not be processed; upload it again")
 
 
 class _Encoder(threading.Thread):
@@ -109,7 +110,7 @@ def _convert(media: Media) -> dict[str, Any]:
             source = files.fetch(media.upload_key, folder)
         except FileNotFoundError:
             if not storage.may_delete():  # the storage is misconfigured, so retry later
-                raise Unavailable("the storage belongs to another site") from None
+                raise Unavailable.of_backend("the storage belongs to another site") from None
             log.error("%s is missing: all processes must share one storage", media.upload_key)
             return _failure_values(media, _LOST_MESSAGE)
         try:

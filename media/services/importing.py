@@ -28,6 +28,7 @@ def import_upload(file: ArchivedFile, *, user_id: int) -> Media:
             raise TooMany(error.message, retry_after=_BUSY_SECONDS) from None
         raise
     if media.state not in (State.PROCESSING, State.READY):
+        # Only programs get this error: an import stores it as a part of a longer text.
         raise Invalid(media.error or "it was removed")
 
     values: dict[str, Any] = {"kind": "gif"} if file.is_gif and media.kind == "video" else {}

@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.db.models import QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.batches import batched
 from common.database.transactions import atomic
@@ -141,8 +142,10 @@ def request_preview(content: str, *, user_id: int) -> link_previews.LinkPreview 
         with atomic("media"):
             preview = _lock_or_queue(url, user_id)
         if preview is None:
-            problem = f"you have requested {MAX_FETCHES_PER_HOUR} link previews within an hour"
-            raise TooMany(f"{problem}; try again later", retry_after=_RETRY_SECONDS)
+            problem = _(
+                "you have requested %(limit)s link previews within an hour; try again later"
+            )
+            raise TooMany(problem % {"limit": MAX_FETCHES_PER_HOUR}, retry_after=_RETRY_SECONDS)
         if preview.due_at:
             return Waiting()
         if copy := build_previews([LinkUse(id=0, url=url, preview=preview)]).get(0):

@@ -10,11 +10,13 @@ from pathlib import Path
 from django.db import IntegrityError
 from django.db.models import Count, F, Q, Sum
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import OUTAGES, Invalid, TooMany, Unavailable
 from common.idempotency import check_key, reused_key
 from common.ids import first_id_at
+from common.languages import format_number
 from common.limits import media as limits
 from common.storage import uploads
 from common.storage.checksums import hash_file
@@ -22,6 +24,7 @@ from media import files, processing, selectors
 from media.models import Media, State
 from media.services.bans import check_file
 from media.services.changes import remove
+from media.services.refusals import refusing_as
 from media.services.storing import in_progress, store
 
 log = logging.getLogger(__name__)
@@ -81,6 +84,7 @@ def upload(
 
 def _read_crop(text: str, purpose: str) -> processing.Crop:
     if purpose == "tweet":
+        # Only programs get this error.
         raise Invalid.of_field("crop", "needs the purpose avatar or header")
     with suppress(ValueError):
         left, top, width, height = map(float, text.split(","))
@@ -89,7 +93,7 @@ def _read_crop(text: str, purpose: str) -> processing.Crop:
             0 <= start < 1 and 0 < length <= 1 + _CROP_TOLERANCE - start for start, length in sides
         ):
             return left, top, min(width, 1 - left), min(height, 1 - top)
-    raise Invalid.of_field("crop", "must be left,top,width,height as fractions inside the image")
+    raise Invalid.of_field("crop", _("must be left,top,width,height as fractions inside the image"))
 
 
 def _fetch(upload_key: str, folder: Path) -> Path:
@@ -97,7 +101,7 @@ def _fetch(upload_key: str, folder: Path) -> Path:
         return files.fetch(upload_key, folder)
     except FileNotFoundError:
         log.error("%s is missing: all processes must share one storage", upload_key)
-        raise Unavailable("the file was lost on its way: try again later") from None
+        raise Unavailable.of_backend("the file was lost on its way: try again later") from None
 
 
 def _hash(digest: str, fields: str) -> str:
@@ -116,12 +120,8 @@ def _find_repeated(new_media: Media, key: str | None) -> Media | None:
 def _process(
     source: Path, folder: Path, purpose: str, crop: processing.Crop | None
 ) -> processing.Processed | processing.Pending:
-    try:
+    with refusing_as("file"):
         return processing.process(source, folder, purpose=purpose, crop=crop)
-    except processing.Refused as error:
-        raise Invalid.of_field("file", str(error)) from None
-    except processing.Busy as error:
-        raise Unavailable(str(error)) from error
 
 
 def _create(
@@ -174,14 +174,25 @@ def _check_quotas(new_media: Media) -> None:
     if is_full or usage["count"] >= limits.QUOTA_UPLOADS:
         raise Invalid.of_field(
             "file",
-            f"exceeds your quota of {limits.QUOTA_BYTES // limits.MEGABYTE:,} MB in "
-            f"{limits.QUOTA_UPLOADS:,} files; deleting tweets frees their space a day later",
+            _(
+                "exceeds your quota of %(limit)s MB in %(files)s files; "
+                "deleting tweets frees their space a day later"
+            )
+            % {
+                "limit": format_number(limits.QUOTA_BYTES // limits.MEGABYTE),
+                "files": format_number(limits.QUOTA_UPLOADS),
+            },
         )
     if usage["recent"] + new_media.file_bytes > limits.QUOTA_DAILY_BYTES:
         megabytes = limits.QUOTA_DAILY_BYTES // limits.MEGABYTE
-        raise TooMany(f"you can upload {megabytes:,} MB a day: try again later", retry_after=3600)
+        raise TooMany(
+            _("you can upload %(limit)s MB a day: try again later")
+            % {"limit": format_number(megabytes)},
+            retry_after=3600,
+        )
     if new_media.upload_key and usage["videos"] >= limits.QUOTA_WAITING_VIDEOS:
         raise TooMany(
-            f"{limits.QUOTA_WAITING_VIDEOS} of your videos are being processed: wait for one",
+            _("%(limit)s of your videos are being processed: wait for one")
+            % {"limit": limits.QUOTA_WAITING_VIDEOS},
             retry_after=10,
         )

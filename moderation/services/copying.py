@@ -3,6 +3,8 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
+from django.utils.translation import gettext as _
+
 from common.errors import NotFound, Unavailable
 from common.times import format_time
 from grpc_services.clients import accounts, media, tweets
@@ -36,8 +38,8 @@ def copy_reported(ids: Collection[int], *, author_id: int, reporter_id: int) -> 
     blocked = _find_blocked(set(ids) - {tweet.entry_id for tweet in readable}, reporter_id)
     reported = [*readable, *blocked]
     if sum(is_by(tweet, author_id) for tweet in reported) < len(ids):
-        problem = "must be tweets of this user that you can see, or could see before a block"
-        raise NotFound("there is no such tweet", fields={"tweet_ids": [problem]})
+        problem = _("must be tweets of this user that you can see, or could see before a block")
+        raise NotFound(_("there is no such tweet"), fields={"tweet_ids": [problem]})
     versions = get_earlier_versions(list_edited(readable), viewer_id=reporter_id)
     versions |= get_earlier_versions(list_edited(blocked), viewer_id=None)
     earlier_media = get_earlier_media(list_edited(readable), viewer_id=reporter_id)

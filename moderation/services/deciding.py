@@ -4,6 +4,7 @@ from collections.abc import Collection
 from datetime import datetime, timedelta
 
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.batches import batched
 from common.database.transactions import atomic
@@ -63,7 +64,8 @@ def take_actions(
         case = open_case(user_id, username)
         if later_action := case.actions.filter(id__gt=seen).first():
             raise Conflict(
-                f"{later_action.moderator} has just decided on this account; read that first"
+                _("%(moderator)s has just decided on this account; read that first")
+                % {"moderator": later_action.moderator}
             )
         now = timezone.now()
         for kind in kinds:
@@ -80,7 +82,7 @@ def take_actions(
             reports = case.reports.filter(closed_at=None, id__lte=seen)
             num_closed = reports.update(closed_at=now, closed_by=action)
             if kind == Kind.DISMISS and not num_closed:
-                raise Conflict("there is no open report to dismiss")
+                raise Conflict(_("there is no open report to dismiss"))
             _log(moderator, kind, action, _describe(action, num_closed))
             _notify_reporters(action)
             actions.append(action)
@@ -94,7 +96,7 @@ def undo(moderator: Moderator, *, user_id: int, action_id: int) -> Action:
     """Lifts the action and opens its reports again. Idempotent."""
     action = _get_action(moderator, user_id, action_id)
     if action.kind in REMOVAL_KINDS:
-        raise Conflict("a removal cannot be undone")
+        raise Conflict(_("a removal cannot be undone"))
     with atomic("moderation"):
         lock_case(user_id)
         now = timezone.now()
@@ -136,9 +138,9 @@ def _close_appeal(
             _log(moderator, step, action, "; ".join(filter(None, [action.kind, response])))
         action.refresh_from_db()
     if action.appealed_at is None:
-        raise Conflict("this decision has no appeal")
+        raise Conflict(_("this decision has no appeal"))
     if (step == "grant") != bool(action.undone_at):
-        raise Conflict("another moderator has just decided on this appeal; read that first")
+        raise Conflict(_("another moderator has just decided on this appeal; read that first"))
 
 
 def write_note(moderator: Moderator, case: Case, text: str) -> None:
@@ -158,9 +160,9 @@ def appeal(*, user_id: int, action_id: int, text: str) -> Action:
         if action.appeal_text == text:
             return action
         if action.appealed_at:
-            raise Conflict("you have already appealed against this decision")
+            raise Conflict(_("you have already appealed against this decision"))
         if action.undone_at:
-            raise Conflict("this decision was undone, so it needs no appeal")
+            raise Conflict(_("this decision was undone, so it needs no appeal"))
         action.save_appeal(text)
         recount_open_reports_and_appeals(action.case)
         request_moderators(user_id)
@@ -183,7 +185,7 @@ def _authorize(moderator: Moderator, *kinds: str, user_id: int) -> str:
     for kind in kinds:
         permissions.decide.check(moderator, kind, user_id=user_id, target_is_staff=target_is_staff)
     if account_status is None and kinds != (Kind.DISMISS,):
-        raise Conflict("this account is deleted; dismiss its reports")
+        raise Conflict(_("this account is deleted; dismiss its reports"))
     return account_status.username if account_status else ""
 
 

@@ -12,6 +12,7 @@ from django.utils import timezone
 
 from common.database.transactions import atomic
 from common.errors import OUTAGES, Conflict, Unavailable
+from common.languages import in_english
 from common.observability.metrics import MODERATION_WAIT
 from grpc_services.clients import enforcement
 from messaging import periodic
@@ -28,7 +29,8 @@ def enforce(action: Action) -> None:
     """Applies the action in the other services. During an outage `due_at` stays set. Idempotent."""
     is_undone = action.undone_at is not None
     try:
-        _apply(action, is_lifted=action.is_lifted)
+        with in_english():  # the moderators' log stores a refusal
+            _apply(action, is_lifted=action.is_lifted)
     except (Unavailable, *OUTAGES) as error:
         log.warning("action %s waits for a service: %s", action.id, error)
         return

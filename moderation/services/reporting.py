@@ -8,6 +8,7 @@ import orjson
 from django.conf import settings
 from django.db.models import QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import NotFound, TooMany, no_such
@@ -116,7 +117,9 @@ def get_user_id(username: str) -> int:
     """Returns the id for a username. It ignores blocks, so a harasser cannot evade reports."""
     user = accounts.find_user(username=username)
     if user is None:
-        raise NotFound("there is no such user", fields={"username": ["belongs to no account"]})
+        raise NotFound(
+            _("there is no such user"), fields={"username": [_("belongs to no account")]}
+        )
     return user.id
 
 
@@ -157,6 +160,7 @@ def _check_limit(new_report: Report) -> None:
     ids = list(recent_reports.values_list("id", flat=True))
     if len(ids) >= MAX_REPORTS_PER_DAY:
         raise TooMany(
-            f"you have sent {MAX_REPORTS_PER_DAY} reports within a day; try again later",
+            _("you have sent %(limit)s reports within a day; try again later")
+            % {"limit": MAX_REPORTS_PER_DAY},
             retry_after=int((created_at(min(ids)) - since).total_seconds()) + 1,
         )

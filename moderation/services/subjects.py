@@ -5,8 +5,10 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from django.utils.text import Truncator
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid, Unavailable
+from common.languages import format_number
 from grpc_services.clients import tweets
 from grpc_services.clients.versions import get_earlier_media
 from grpc_services.domain import link_previews
@@ -56,7 +58,10 @@ def find_subjects(
         if is_open_to_moderators(tweet, user_id)
     }
     if kind in TWEET_KINDS and not 0 < len(ids) <= MAX_TWEETS:
-        raise Invalid(f"this action needs 1 to {MAX_TWEETS:,} posts; tick them first")
+        raise Invalid(
+            _("this action needs 1 to %(limit)s posts; tick them first")
+            % {"limit": format_number(MAX_TWEETS)}
+        )
     tweet_ids = sorted(ids, reverse=True)[:MAX_TWEETS]
     if kind == Kind.REMOVE_PREVIEW:
         return _copy_previews(user_id, tweet_ids)
@@ -96,7 +101,7 @@ def _copy_previews(user_id: int, tweet_ids: list[int]) -> Subjects:
     others = tweets.get_tweets(set(tweet_ids) - {id for id, _ in pairs})
     pairs += [(tweet.id, tweet.link_preview) for tweet in others if tweet.link_preview]
     if not pairs:
-        raise Invalid("none of these posts has a link preview")
+        raise Invalid(_("none of these posts has a link preview"))
     previews = dict(pairs)
     ids = sorted(previews, reverse=True)
     return Subjects(

@@ -4,6 +4,7 @@ from collections.abc import Iterable
 
 from django.conf import settings
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid
 from common.limits.periods import UNREAD_DELAY
@@ -15,9 +16,11 @@ from notifications.models import ADDRESSED_KINDS, Inbox, MailSetting
 def find_refusal(user_id: int) -> str | None:
     """Returns why the user cannot get such mail."""
     if not settings.DEFAULT_FROM_EMAIL:
-        return "this site sends no e-mail"
+        return _("this site sends no e-mail")
     standing = enforcement.get_standings([user_id]).get(user_id)
-    return None if standing and not standing.is_unconfirmed else "confirm your e-mail address first"
+    return (
+        None if standing and not standing.is_unconfirmed else _("confirm your e-mail address first")
+    )
 
 
 def set_choices(*, user_id: int, mentions: bool, messages: bool) -> None:
@@ -28,7 +31,7 @@ def set_choices(*, user_id: int, mentions: bool, messages: bool) -> None:
     if refusal := find_refusal(user_id):
         raise Invalid.of_field("mentions" if mentions else "messages", refusal)
 
-    inbox, _ = Inbox.objects.get_or_create(user_id=user_id)
+    inbox, _is_new = Inbox.objects.get_or_create(user_id=user_id)
     choices = {"mentions": mentions, "messages": messages}
     MailSetting.objects.update_or_create(
         user_id=user_id,

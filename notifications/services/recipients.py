@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from django.db.models import F, Q, QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.database.queries import find_row
 from common.database.transactions import atomic
@@ -107,7 +108,7 @@ def drop(*, user_id: int, notification_id: int, grouped: bool = False) -> None:
         group = target.filter(state=State.SHOWN).values("group")
         rows = _select_shown(user_id).filter(group__in=group, id__lte=notification_id)
     if not _drop_newest(user_id, rows):
-        raise NotFound("there is no such notification")
+        raise NotFound(_("there is no such notification"))
 
 
 def drop_older(*, user_id: int, group_id: int, before_id: int) -> None:

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.database.transactions import atomic
 from common.errors import NotFound, no_such
@@ -39,7 +40,7 @@ def subscribe(
     subscription with the same endpoint. An app may have several accounts behind one endpoint.
     """
     if not settings.PUSH:
-        raise NotFound("this site sends no push notifications")
+        raise NotFound(_("this site sends no push notifications"))
     create_inboxes([session.user_id])
     now = timezone.now()
     values = {
@@ -58,7 +59,7 @@ def subscribe(
     with atomic("notifications"):
         if not Inbox.objects.lock([session.user_id]):
             raise no_such("account")
-        subscription, _ = Subscription.objects.update_or_create(
+        subscription, _is_new = Subscription.objects.update_or_create(
             defaults=values, user_id=session.user_id, family=session.family
         )
         if not app_token:

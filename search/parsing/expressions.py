@@ -9,6 +9,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import TypeAlias
 
+from django.utils.translation import gettext as _
+
 from common.errors import Invalid
 from search.parsing.operators import Term, read_term, split_terms
 
@@ -111,9 +113,15 @@ def _drop_empty(items: Sequence[_Item]) -> Sequence[_Item]:
 
 def _check_limits(nodes: Sequence[Node], num_terms: int, depth: int) -> None:
     if sum(term.operator == "in" for term in iter_terms(nodes)) > MAX_IN_TERMS:
-        raise Invalid.of_field("q", f"may have `in:` {MAX_IN_TERMS} times at most; remove some")
+        raise Invalid.of_field(
+            "q", _("may have `in:` %(limit)s times at most; remove some") % {"limit": MAX_IN_TERMS}
+        )
     if num_terms > MAX_TERMS:
-        problem = f"may have {MAX_TERMS} terms at most if it has OR or -(…); remove some"
+        problem = _("may have %(limit)s terms at most if it has OR or -(…); remove some") % {
+            "limit": MAX_TERMS
+        }
         raise Invalid.of_field("q", problem)
     if depth > MAX_DEPTH:
-        raise Invalid.of_field("q", f"may nest brackets {MAX_DEPTH} deep at most; remove some")
+        raise Invalid.of_field(
+            "q", _("may nest brackets %(limit)s deep at most; remove some") % {"limit": MAX_DEPTH}
+        )

@@ -4,6 +4,7 @@ from functools import partial
 from typing import Unpack
 
 import orjson
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid
 from common.http.filtered_pages import Bounds, LowerBoundsQuery
@@ -91,7 +92,9 @@ def find_conversation(caller: SignedIn, ids: str) -> Json:
     """
     other_ids = set(read_ids(ids)) - {caller.viewer_id}
     if not 1 <= len(other_ids) <= MAX_RECIPIENTS:
-        raise Invalid.of_field("ids", f"must name 1 to {MAX_RECIPIENTS} other users")
+        raise Invalid.of_field(
+            "ids", _("must name 1 to %(limit)s other users") % {"limit": MAX_RECIPIENTS}
+        )
     return {"conversation": chats.find_chat(other_ids, viewer_id=caller.viewer_id)}
 
 

@@ -31,6 +31,7 @@ def look_up_linked(caller: OptionalAuth, ids: str, linked_by: str) -> Json:
     """
     viewer_id, tweet_ids, linker_ids = caller.viewer_id, ids.split(","), linked_by.split(",")
     if len(tweet_ids) != len(linker_ids):
+        # Only programs get this error.
         raise Invalid("linked_by: must have one id for each tweet")
     candidate_ids = {id for linked_id in read_ids(ids) for id in possible_tweet_ids(linked_id)}
     tweets = load(list(candidate_ids), viewer_id=viewer_id)

@@ -4,10 +4,12 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from django.conf import settings
+from django.utils.translation import gettext as _
 
 from common.chat_ids import chat_id_of
 from common.errors import Invalid
 from common.fediverse.handles import is_foreign
+from common.field_errors import name_field
 from common.text.mentions import find_at_words
 from grpc_services.clients import federation
 from grpc_services.clients.contacts import Contact, get_contacts
@@ -16,35 +18,34 @@ from tweets import permissions
 from tweets.rules import consent
 from tweets.selectors.chats import find_writers
 
-# The error is the same whatever the reason, so that the sender does not learn of a block or a
-# suspension.
-_UNREACHABLE_MESSAGE = "cannot get this message"
-
 
 def check_recipient_list(
     recipient_ids: Sequence[int], *, author_id: int, visibility: str | None
 ) -> None:
     """Validates `recipient_ids` as far as is possible without calling another service."""
     if visibility and visibility != MENTIONED:
+        # Only programs get this error.
         raise Invalid.of_field("visibility", f"must be {MENTIONED} beside recipient_ids")
     for index, id in enumerate(recipient_ids):
         if id == author_id:
-            raise Invalid.of_field(f"recipient_ids[{index}]", "must be somebody else")
+            raise Invalid.of_field(f"recipient_ids[{index}]", _("must be somebody else"))
         if id in recipient_ids[:index]:
-            raise Invalid.of_field(f"recipient_ids[{index}]", "must not be in the list twice")
+            raise Invalid.of_field(f"recipient_ids[{index}]", _("must not be in the list twice"))
 
 
 def check_addressed(message: Tweet, recipient_ids: Sequence[int]) -> None:
     """Checks a direct message with explicit recipients. The error lists all unreachable users."""
     if (message.parent_user_id or message.user_id) not in (message.user_id, *recipient_ids):
-        raise Invalid.of_field("recipient_ids", "must include the author of the answered tweet")
+        raise Invalid.of_field("recipient_ids", _("must include the author of the answered tweet"))
     contacts = get_contacts(message.recipient_ids, viewer_id=message.user_id)
     if unreachable_ids := _find_unreachable_recipients(message, contacts):
         names = [
             f"recipient_ids[{i}]" for i, id in enumerate(recipient_ids) if id in unreachable_ids
         ]
-        fields = {name: [_UNREACHABLE_MESSAGE] for name in names}
-        raise Invalid(f"{names[0]}: {_UNREACHABLE_MESSAGE}", fields=fields)
+        # The error is the same whatever the reason, so that the sender does not learn of a block or
+        # a suspension.
+        problem = _("cannot get this message")
+        raise Invalid(name_field(names[0], problem), fields={name: [problem] for name in names})
     check_sharing(message, contacts)
 
 
@@ -61,8 +62,11 @@ def check_mentioned(message: Tweet, *, known_ids: Collection[int] = ()) -> None:
             for mention in message.entities.mentions
             if mention.user_id in unreachable_ids
         )
-        subject = next(handles, "the author of the answered tweet")
-        raise Invalid.of_field("content", f"{subject} {_UNREACHABLE_MESSAGE}")
+        if handle := next(handles, None):
+            problem = _("%(handle)s cannot get this message") % {"handle": handle}
+        else:
+            problem = _("the author of the answered tweet cannot get this message")
+        raise Invalid.of_field("content", problem)
     check_sharing(message, contacts)
 
 
@@ -72,11 +76,14 @@ def check_hosts(message: Tweet) -> None:
     for word in find_at_words(message.content, is_restricted=True, with_attached=True):
         if not is_foreign(word) or word.start in mention_starts:
             continue
-        problem = f"is on another site, and {_UNREACHABLE_MESSAGE}"
+        problem = _("%(handle)s is on another site, and cannot get this message")
         if settings.FEDERATES:
             consent.check_message(message)
-            problem = f"{_UNREACHABLE_MESSAGE}; check the handle, and look it up first"
-        raise Invalid.of_field("content", f"{message.content[word.start : word.end]} {problem}")
+            problem = _(
+                "%(handle)s cannot get this message; check the handle, and look it up first"
+            )
+        handle = message.content[word.start : word.end]
+        raise Invalid.of_field("content", problem % {"handle": handle})
 
 
 def check_sharing(message: Tweet, contacts: Mapping[int, Contact]) -> None:

@@ -19,7 +19,9 @@ def default_visibility(
     """
     users = (author or load_people([user_id], viewer_id=user_id)).users
     if user_id not in users:
-        raise Unavailable("accounts is down: name the tweet's visibility, or try again later")
+        raise Unavailable.of_backend(
+            "accounts is down: name the tweet's visibility, or try again later"
+        )
     json = users[user_id]  # None for an account that was just deleted
     visibility = PUBLIC if json and not orjson.loads(json)["locked"] else FOLLOWERS
     return narrowest(visibility, parent.visibility) if parent else visibility

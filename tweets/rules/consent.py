@@ -5,6 +5,8 @@ Each check calls the accounts service, so callers skip it unless somebody remote
 
 from collections.abc import Collection
 
+from django.utils.translation import gettext as _
+
 from common.errors import Invalid
 from grpc_services import permissions
 from grpc_services.clients import sharing
@@ -34,13 +36,19 @@ def check_message(message: Tweet, recipient_ids: Collection[int] = ()) -> None:
     permissions.reach_other_servers.check(federates=author.is_sharing)
     if _is_older(message.id, author):
         raise Invalid(
-            "this message is older than your choice to share, so an edit cannot reach other "
-            "servers; send a new message instead"
+            _(
+                "this message is older than your choice to share, "
+                "so an edit cannot reach other servers; send a new message instead"
+            )
         )
     if names := [other.user.username for other in profiles.values() if not other.is_sharing]:
         raise Invalid(
-            f"@{min(names)} does not share with other servers, so the people there would not see "
-            "who reads this message; write to them separately"
+            _(
+                "@%(name)s does not share with other servers, "
+                "so the people there would not see who reads this message; "
+                "write to them separately"
+            )
+            % {"name": min(names)}
         )
 
 

@@ -9,6 +9,7 @@ from functools import partial
 from typing import Any
 
 import orjson
+from django.utils.translation import gettext as _
 
 from common.database.index_order import newest_of
 from common.errors import Forbidden, Invalid, Unavailable
@@ -82,7 +83,7 @@ def describe_rights(position: ThreadPosition, *, viewer_id: int | None) -> Json:
 
 
 def misplaced_reply_policy() -> Invalid:
-    return Invalid.of_field("reply_policy", "can be set only on the first tweet of a thread")
+    return Invalid.of_field("reply_policy", _("can be set only on the first tweet of a thread"))
 
 
 def get_default_limits(user_id: int, names: Sequence[str], author: People | None) -> dict[str, Any]:
@@ -99,7 +100,9 @@ def get_default_limits(user_id: int, names: Sequence[str], author: People | None
     recent_tweets = newest_of(models.Tweet.objects.tweets(), "user_id", user_id)
     rows = recent_tweets.values_list(*names)[:_NUM_RECENT_TWEETS]
     if any(policy != EVERYONE for row in rows for policy in row):
-        raise Unavailable("accounts is down: choose who may reply and quote, or try again later")
+        raise Unavailable.of_backend(
+            "accounts is down: choose who may reply and quote, or try again later"
+        )
     return {}
 
 

@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import Required, TypedDict
 
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.errors import Conflict, Invalid, Malformed
 from grpc_services.clients import polls
@@ -41,11 +42,11 @@ def change_poll(poll: Poll | None, request: PollRequest) -> Poll:
     are added at the end, because the voters can change their votes. Other changes reset them.
     """
     if poll is None:
-        raise Invalid.of_field("poll", "the tweet has no poll; post a new tweet with one")
+        raise Invalid.of_field("poll", _("the tweet has no poll; post a new tweet with one"))
     if request.get("shows_voters", poll.shows_voters) != poll.shows_voters:
-        raise Invalid.of_field("poll", "cannot change `shows_voters`; post a new poll instead")
+        raise Invalid.of_field("poll", _("cannot change `shows_voters`; post a new poll instead"))
     if poll.shows_voters and request.get("hide_totals"):
-        raise Invalid.of_field("poll", "cannot have `hide_totals`, because it shows who voted")
+        raise Invalid.of_field("poll", _("cannot have `hide_totals`, because it shows who voted"))
     new_poll = replace(
         poll,
         options=tuple(request["options"]),
@@ -61,7 +62,7 @@ def change_poll(poll: Poll | None, request: PollRequest) -> Poll:
     if "expires_in" in request:
         new_poll = replace(new_poll, expires_at=_after(request["expires_in"]))
     if new_poll != poll and is_over(poll):
-        raise Invalid.of_field("poll", "has ended, so it cannot be changed")
+        raise Invalid.of_field("poll", _("has ended, so it cannot be changed"))
     return new_poll
 
 
@@ -85,15 +86,17 @@ def is_over(poll: Poll) -> bool:
 
 def check_open(poll: Poll) -> None:
     if is_over(poll):
-        raise Conflict("the poll has ended")
+        raise Conflict(_("the poll has ended"))
 
 
 def check_vote(poll: Poll, choices: Collection[int]) -> None:
     check_open(poll)
     if max(choices) >= len(poll.options):
-        raise Invalid.of_field("choices", f"must be from 0 to {len(poll.options) - 1}")
+        raise Invalid.of_field(
+            "choices", _("must be from 0 to %(limit)s") % {"limit": len(poll.options) - 1}
+        )
     if len(choices) > 1 and not poll.multiple:
-        raise Invalid.of_field("choices", "this poll takes one choice")
+        raise Invalid.of_field("choices", _("this poll takes one choice"))
 
 
 def check_remote_poll(dumped_poll: str) -> None:
@@ -101,8 +104,10 @@ def check_remote_poll(dumped_poll: str) -> None:
     try:
         poll = polls.load(dumped_poll)
     except (AttributeError, KeyError, TypeError, ValueError):
+        # Only programs get this error.
         raise Malformed("poll is unreadable") from None
     if poll and not MIN_POLL_OPTIONS <= len(poll.options) == len(poll.votes) <= MAX_POLL_OPTIONS:
+        # Only programs get this error.
         raise Malformed(f"poll needs {MIN_POLL_OPTIONS} to {MAX_POLL_OPTIONS} options with votes")
 
 

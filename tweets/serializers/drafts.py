@@ -2,6 +2,7 @@
 
 from typing import Any, get_args
 
+from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 
 from common.http.pagination import PageQuery
@@ -31,7 +32,7 @@ class TimeField(TextField):
     """Normalizes a time to text in UTC, with milliseconds."""
 
     default_error_messages = {  # noqa: RUF012
-        "invalid": "must be a time with its zone, such as 2027-03-01T09:00:00Z"
+        "invalid": gettext_lazy("must be a time with its zone, such as 2027-03-01T09:00:00Z")
     }
 
     def to_internal_value(self, data: Any) -> str:
@@ -62,7 +63,10 @@ def _parts_field(*, required: bool) -> ListField:
         required=required,
         min_length=1,
         max_length=MAX_THREAD_POSTS,
-        error_messages={"required": "is required", "min_length": "must not be empty"},
+        error_messages={
+            "required": gettext_lazy("is required"),
+            "min_length": gettext_lazy("must not be empty"),
+        },
         help_text=_PARTS_HELP,
     )
 

@@ -3,6 +3,8 @@
 from typing import Any, get_args
 
 from django.conf import settings
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
@@ -80,12 +82,12 @@ class PollBody(StrictSerializer):
 
     def validate_options(self, options: list[str]) -> list[str]:
         if len(set(options)) < len(options):
-            raise serializers.ValidationError("must differ from each other")
+            raise serializers.ValidationError(_("must differ from each other"))
         return options
 
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
         if attrs.get("shows_voters") and attrs.get("hide_totals"):
-            raise serializers.ValidationError({"hide_totals": "cannot go with `shows_voters`"})
+            raise serializers.ValidationError({"hide_totals": _("cannot go with `shows_voters`")})
         return attrs
 
 
@@ -115,7 +117,7 @@ def recipients_field(*, may_be_empty: bool = False) -> ListField:
         required=False,
         min_length=0 if may_be_empty else 1,
         max_length=MAX_RECIPIENTS,
-        error_messages={"min_length": "must not be empty"},
+        error_messages={"min_length": gettext_lazy("must not be empty")},
         help_text=f"{help_text}; empty for none" if may_be_empty else help_text,
     )
 

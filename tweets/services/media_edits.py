@@ -7,6 +7,8 @@ can use the upload until this tweet is deleted.
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 
+from django.utils.translation import gettext as _
+
 from common.errors import Invalid, Unavailable
 from common.limits.media import MAX_PER_HISTORY
 from grpc_services.clients import media
@@ -53,7 +55,7 @@ def change_media(
     by_id = {**current, **{copy.id: copy for copy in media.refresh_copies(copies, current)}}
     attachments = [attachment for id in ids if (attachment := by_id.get(id))]
     if len(attachments) < len(ids):  # another request has just changed the tweet
-        raise Invalid.of_field("media_ids", "has an upload that was just removed; try again")
+        raise Invalid.of_field("media_ids", _("has an upload that was just removed; try again"))
     _reserve_uploads(tweet.id, ids)
     return {"media": media.dump(attachments)}
 
@@ -84,5 +86,7 @@ def _reserve_uploads(tweet_id: int, ids: Collection[int]) -> None:
     if not reserved_ids.issuperset(ids):
         raise upload_in_use_error()
     if len(reserved_ids) > MAX_PER_HISTORY:
-        problem = f"the versions of a tweet may have {MAX_PER_HISTORY} uploads in all"
-        raise Invalid.of_field("media_ids", f"{problem}; post a new tweet instead")
+        problem = _(
+            "the versions of a tweet may have %(limit)s uploads in all; post a new tweet instead"
+        )
+        raise Invalid.of_field("media_ids", problem % {"limit": MAX_PER_HISTORY})

@@ -8,6 +8,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.database.transactions import atomic, execute_with_values
 from common.errors import Conflict, Invalid, no_such
@@ -61,15 +62,15 @@ def vote(
     with atomic("tweets"):
         poll = _lock_poll(tweet.id)
         if poll.round != (tweet.poll.round if round is None else round):
-            raise Conflict("the author has changed the poll; read it and vote again")
+            raise Conflict(_("the author has changed the poll; read it and vote again"))
         if poll.shows_voters and expects_secrecy:
-            raise Conflict("others see your vote in this poll; read it and vote again")
+            raise Conflict(_("others see your vote in this poll; read it and vote again"))
         row = Vote.objects.filter(tweet_id=tweet.id, user_id=user_id).first()
         old_digits = row.choices if row and row.round == poll.round else ""
         if poll.shows_voters or not old_digits:
             check_vote(poll, options)
         elif old_digits != digits:
-            raise Conflict("you have already voted in this poll")
+            raise Conflict(_("you have already voted in this poll"))
         if old_digits != digits:
             row = row or Vote(tweet_id=tweet.id, user_id=user_id)
             row.choices, row.round = digits, poll.round
@@ -96,6 +97,7 @@ def add_remote_vote(*, tweet_id: int, user_id: int, names: Sequence[str]) -> Non
     with atomic("tweets"):
         poll = _lock_poll(tweet.id)
         if not set(names) <= set(poll.options):
+            # Only programs get this error.
             raise Invalid.of_field("names", "must be options of the poll")
         row = Vote.objects.filter(tweet_id=tweet.id, user_id=user_id).first()
         old_choices = set(map(int, row.choices)) if row and row.round == poll.round else set()
@@ -120,7 +122,7 @@ def withdraw_vote(*, tweet_id: int, user_id: int) -> TweetRecord:
     with atomic("tweets"):
         poll = _lock_poll(tweet.id)
         if not poll.shows_voters:
-            raise Conflict("a vote in a secret poll is final")
+            raise Conflict(_("a vote in a secret poll is final"))
         check_open(poll)
         rows = Vote.objects.filter(tweet_id=tweet.id, user_id=user_id, round=poll.round)
         if row := rows.first():
@@ -144,7 +146,9 @@ def remove_votes(user_id: int, tweet_ids: Collection[int]) -> None:
         polls_by_tweet = _polls_of({id: tweet for id, tweet in tweets.items() if not tweet.url})
         changed_polls = {
             id: count_vote(polls_by_tweet[id], choices, -1)
-            for (id, _), choices in selectors.find_choices(polls_by_tweet, [user_id]).items()
+            for (id, _voter_id), choices in selectors.find_choices(
+                polls_by_tweet, [user_id]
+            ).items()
             if not is_over(polls_by_tweet[id])
         }
         Vote.objects.filter(user_id=user_id, tweet_id__in=tweet_ids).delete()

@@ -11,6 +11,7 @@ from itertools import groupby
 
 from django.db.models import Min, QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext_noop
 
 from common.database.transactions import atomic
 from common.errors import OUTAGES, Conflict, Forbidden, Invalid, NotFound, ServiceError
@@ -71,11 +72,11 @@ def _post_batch(due_drafts: Sequence[Draft]) -> None:
         if draft.user_id in deleted_ids:
             saving.remove_drafts_of(draft.user_id)
         elif draft.user_id in left_ids:
-            _fail(draft, "your account was marked as left at that time")
+            _fail(draft, gettext_noop("your account was marked as left at that time"))
         elif draft.user_id in expired_ids:
-            _fail(draft, "your single sign-on had expired at that time")
+            _fail(draft, gettext_noop("your single sign-on had expired at that time"))
         elif draft.user_id in absent_ids:
-            _fail(draft, "your account was suspended at that time")
+            _fail(draft, gettext_noop("your account was suspended at that time"))
     allowed_drafts = (draft for draft in due_drafts if draft.user_id not in absent_ids)
     for is_batchable, group in groupby(allowed_drafts, _is_batchable):
         batch = list(group)
@@ -128,7 +129,7 @@ def _post(draft: Draft, authors: People) -> None:
         draft.if_unchanged().update(due_at=timezone.now() + RETRY_AFTER)
     except Exception:  # one draft must not hold up all later ones
         log.exception("%s failed", draft)
-        _fail(draft, "the server had an internal error")
+        _fail(draft, gettext_noop("the server had an internal error"))
 
 
 def _fail(draft: Draft, reason: str) -> None:

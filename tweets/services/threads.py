@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import NamedTuple, cast
 
 from django.db import IntegrityError
+from django.utils.translation import gettext as _
 
 from common.database.transactions import atomic, violates_constraint, with_new_id
 from common.errors import Forbidden, Invalid, NotFound
@@ -80,7 +81,7 @@ def prepare(
         try:
             selectors.get_visible_tweet(audience.reply_to, viewer_id=user_id)
         except NotFound:
-            raise _unavailable("reply_to", "the tweet to answer") from None
+            raise _unavailable("reply_to", _("the tweet to answer is unavailable")) from None
     author = author or load_people([user_id], viewer_id=user_id)
     unsaved_tweets: list[TweetRecord] = []
     for index, post in enumerate(posts):
@@ -124,7 +125,9 @@ def errors_of_post(index: int) -> Iterator[None]:
     try:
         yield
     except NotFound as error:
-        raise _unavailable(f"parts[{index}]", "the tweet that it refers to") from error
+        raise _unavailable(
+            f"parts[{index}]", _("the tweet that it refers to is unavailable")
+        ) from error
     except (Invalid, Forbidden) as error:
         if not error.fields:
             raise error.of_field(f"parts[{index}]", error.message) from error
@@ -132,9 +135,10 @@ def errors_of_post(index: int) -> Iterator[None]:
         raise error.of_field(f"parts[{index}].{name}", problems[0]) from error
 
 
-def _unavailable(field: str, subject: str) -> NotFound:
-    fields = {field: [f"{subject} is unavailable"]}
-    return NotFound(f"there is no such tweet for {field}", fields=fields)
+def _unavailable(field: str, problem: str) -> NotFound:
+    # Translators: The value is the API's name of a field.
+    message = _("there is no such tweet for %(field)s") % {"field": field}
+    return NotFound(message, fields={field: [problem]})
 
 
 def _prepare_post(

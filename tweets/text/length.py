@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from django.conf import settings
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid
 from common.text.invisible import is_invisible
@@ -26,31 +27,41 @@ def check_content(
     if may_be_empty and not content:
         return content
     if not content or is_invisible(content):
-        raise Invalid.of_field("content", "must not be empty")
+        raise Invalid.of_field("content", _("must not be empty"))
     if UNSTORABLE.search(content):
         raise Invalid.of_field(
             "content",
-            "contains a character that cannot be stored; "
-            "remove NUL, surrogates, U+FEFF, U+FFFE and U+FFFF",
+            _(
+                "contains a character that cannot be stored; remove NUL, surrogates, U+FEFF, "
+                "U+FFFE and U+FFFF"
+            ),
         )
     if is_addressed:
         if len(content) > MAX_MESSAGE_LENGTH:
             raise Invalid.of_field(
-                "content", f"must be at most {MAX_MESSAGE_LENGTH} characters long"
+                "content",
+                _("must be at most %(limit)s characters long") % {"limit": MAX_MESSAGE_LENGTH},
             )
         return content
     max_length = max(settings.TWEET_LENGTH, measure(previous))
     if len(content) > MAX_CHARACTERS:
-        raise Invalid.of_field("content", f"must be at most {max_length} characters long")
+        raise Invalid.of_field(
+            "content", _("must be at most %(limit)s characters long") % {"limit": max_length}
+        )
     length = measure(content)
     if length > max_length:
         raise Invalid.of_field(
-            "content", f"must be at most {max_length} characters long; it counts {length}"
+            "content",
+            _("must be at most %(limit)s characters long; it counts %(length)s")
+            % {"limit": max_length, "length": length},
         )
     return content
 
 
 def check_thread_length(contents: Iterable[str]) -> None:
     if (length := sum(map(measure, contents))) > MAX_THREAD_LENGTH:
-        problem = f"must be at most {MAX_THREAD_LENGTH} characters in total, not {length}"
-        raise Invalid.of_field("parts", f"{problem}; post the rest as a reply")
+        problem = _(
+            "must be at most %(limit)s characters in total, not %(length)s; "
+            "post the rest as a reply"
+        )
+        raise Invalid.of_field("parts", problem % {"limit": MAX_THREAD_LENGTH, "length": length})

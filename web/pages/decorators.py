@@ -10,7 +10,7 @@ from django.http import HttpResponse
 
 from common.errors import OUTAGES, ServiceError
 from common.live import presence
-from web.pages.errors import OUTAGE_ERROR, redirect_to_login, render_error
+from web.pages.errors import outage_error, redirect_to_login, render_error
 from web.pages.rendering import is_partial
 from web.visitors import (
     Request,
@@ -38,7 +38,7 @@ def page(view: View) -> View:
         except ServiceError as error:
             return render_error(request, error)
         except OUTAGES:
-            return render_error(request, OUTAGE_ERROR)
+            return render_error(request, outage_error())
 
     return wrapper
 

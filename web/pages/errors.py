@@ -5,6 +5,8 @@ from urllib.parse import quote
 
 from django.http import HttpResponse, HttpResponseRedirect
 from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from common.errors import (
     OUTAGES,
@@ -15,9 +17,10 @@ from common.errors import (
     Unauthenticated,
     Unavailable,
 )
+from common.field_errors import base_name
 from common.http.exceptions import STATUS
 from common.http.multipart import MULTIPART
-from web.pages.field_errors import base_name, describe_problem
+from web.pages.field_errors import describe_problem
 from web.pages.rendering import is_partial, render_page
 from web.visitors import (
     Request,
@@ -28,19 +31,31 @@ from web.visitors import (
 from web.wording import reword
 
 # The heading and the text of an error page. Other errors show their own message.
-_ERROR_TEXTS: dict[type[ServiceError], tuple[str, str]] = {
-    NotFound: ("There is nothing here", "It may have been deleted, or is not for everyone."),
-    TooMany: ("That was a little fast", "Wait a moment, then try again."),
-    Unavailable: ("A part of the site is down", "Nothing is lost. Try again in a moment."),
+_ERROR_TEXTS = {
+    NotFound: (
+        gettext_lazy("There is nothing here"),
+        gettext_lazy("It may have been deleted, or is not for everyone."),
+    ),
+    TooMany: (
+        gettext_lazy("That was a little fast"),
+        gettext_lazy("Wait a moment, then try again."),
+    ),
+    Unavailable: (
+        gettext_lazy("A part of the site is down"),
+        gettext_lazy("Nothing is lost. Try again in a moment."),
+    ),
 }
 # A request that failed with one of these statuses may succeed later.
 RETRYABLE_STATUSES = (STATUS[TooMany], STATUS[Unavailable])
-OUTAGE_ERROR = Unavailable("a part of the site is down: try again in a moment")
+
+
+def outage_error() -> Unavailable:
+    return Unavailable(_("a part of the site is down: try again in a moment"))
 
 
 def render_error(request: Request, error: ServiceError) -> HttpResponse:
     if isinstance(error, Unauthenticated) and request.is_session_unavailable:
-        error = OUTAGE_ERROR
+        error = outage_error()
     if isinstance(error, Unauthenticated):
         return _leave_ended_session(request)
     status = STATUS[type(error)]
@@ -54,7 +69,7 @@ def render_error(request: Request, error: ServiceError) -> HttpResponse:
         if isinstance(error, TurnedOff):  # a script must not take this 503 for an outage
             response["X-Turned-Off"] = "yes"
         return response
-    heading, text = _ERROR_TEXTS.get(type(error), ("That did not work", first_message(error)))
+    heading, text = _ERROR_TEXTS.get(type(error), (_("That did not work"), first_message(error)))
     can_retry = request.form_path and request.method == "POST" and status in RETRYABLE_STATUSES
     form_fields = list(request.POST.lists()) if can_retry else []
     # The profile of a user who blocks the visitor looks like a missing page. The visitor must still
@@ -64,8 +79,8 @@ def render_error(request: Request, error: ServiceError) -> HttpResponse:
         request,
         "error.html",
         status=status,
-        heading=heading,
-        text=text,
+        heading=str(heading),
+        text=str(text),
         sent=form_fields,
         # The retry must be multipart too, because the texts may be too long for a URL-encoded form.
         is_upload=request.content_type == MULTIPART,
@@ -92,7 +107,7 @@ def _leave_ended_session(request: Request) -> HttpResponse:
 def redirect_to_login(request: Request) -> HttpResponse:
     """Redirects to the log-in page, which then leads back to the requested page or the form."""
     if request.is_session_unavailable:
-        return render_error(request, OUTAGE_ERROR)
+        return render_error(request, outage_error())
     if is_partial(request):
         return HttpResponse(status=401)
     is_post = request.method == "POST"
@@ -116,5 +131,6 @@ def sentences_by_field(error: ServiceError, field: str = "form") -> dict[str, li
 
 def errors_by_field(error: ServiceError, field: str = "form") -> dict[str, list[str]]:
     """Returns the error's messages by field. A message without a field goes under `field`."""
-    fields = error.fields or {field: [error.message]}
+    # `SUSPENDED_MESSAGE` is raised in English, because code compares it.
+    fields = error.fields or {field: [_(error.message)]}
     return {name: list(map(reword, problems)) for name, problems in fields.items()}

@@ -2,11 +2,16 @@
 
 import re
 
+from common.field_errors import base_name, name_field, name_problem
+from common.languages import ENGLISH, current_language
+
+__all__ = ["describe_problem", "name_problem"]
+
 # Most of these errors have no subject, as in "must not be empty". Others are whole sentences.
 _PREDICATE_PATTERN = re.compile(
     r"(must|is|are|has|can|cannot|may|needs|contains|takes|does|was|exceeds)\b"
 )
-# Other fields are called by their names.
+# These subjects are English only. Other fields are called by their names.
 _SUBJECTS = {
     "Idempotency-Key": "this form",
     "account": "the name",
@@ -34,12 +39,10 @@ _SUBJECTS = {
 _PART_PATTERN = re.compile(r"(options|expires_in)\S* (?:\d+: )?")
 
 
-def base_name(field: str) -> str:
-    """Returns the field without its index or part: `poll` for `poll.options[1]`."""
-    return re.split(r"[^\w-]", field, maxsplit=1, flags=re.ASCII)[0]
-
-
 def describe_problem(field: str, problem: str) -> str:
+    if current_language() != ENGLISH:
+        # The pattern cannot tell a translated sentence from a predicate, and a label fits both.
+        return name_field(field, problem)
     name = base_name(field)
     if name == "poll" and (part := _PART_PATTERN.match(problem)):
         subject = "options" if part[1] == "options" else "duration"

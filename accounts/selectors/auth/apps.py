@@ -25,6 +25,7 @@ def get_grant(token: str) -> Grant:
         .first()
     )
     if grant is None:
+        # Only programs get this error.
         raise Unauthenticated("the access token is invalid: log in again")
     return grant
 

@@ -10,6 +10,7 @@ from datetime import timedelta
 
 from django.db.models import QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions
 from accounts.auth import tokens
@@ -40,9 +41,11 @@ def register_app(
 ) -> tuple[App, str]:
     """Registers an app. Returns it with its client secret, of which only a digest is stored."""
     if not all(map(_is_redirect_uri, redirect_uris)):
+        # Only programs get this error.
         problem = "must be absolute URIs without a fragment, such as myapp://callback"
         raise Invalid.of_field("redirect_uris", problem)
     if unknown_scopes := [word for word in scope.split() if not scopes.is_scope(word)]:
+        # Only programs get this error.
         raise Invalid.of_field("scopes", f"{unknown_scopes[0]} is not a scope")
 
     secret = secrets.token_urlsafe(32)
@@ -80,7 +83,7 @@ def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = 
             if user:
                 permissions.use_account.check(User.objects.lock(user.id).get(user.id))
             if not App.objects.filter(id=app.id).update(was_used=True):
-                raise Unauthenticated("the app's registration has expired: register it again")
+                raise Unauthenticated(_("the app's registration has expired: register it again"))
             other_grants.filter(epoch__lt=epoch).delete()
             _revoke_grants(other_grants.order_by("-used_at")[MAX_GRANTS - 1 :])
             Grant.objects.create(

@@ -7,9 +7,11 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from django.utils import timezone
+from django.utils.translation import gettext as _
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts.auth import attempts
+from accounts.auth.code_delays import describe_delay
 from accounts.models import Method, Passkey, Step, User
 from accounts.services.auth.pending_logins import begin_step, finish_step
 from accounts.services.auth.recovery_codes import spend_code
@@ -43,7 +45,9 @@ def normalize_code(code: str) -> str:
 
 
 def missing_code_error() -> Unauthenticated:
-    return Unauthenticated.of_field("code", "is required, because this account has a second factor")
+    return Unauthenticated.of_field(
+        "code", _("is required, because this account has a second factor")
+    )
 
 
 def check_factor(user: User, proof: Proof) -> Method:
@@ -59,7 +63,7 @@ def check_factor(user: User, proof: Proof) -> Method:
     with atomic("accounts"):
         owner = User.objects.lock(user.id).get(user.id)
         if owner is None or owner.session_epoch != user.session_epoch:
-            raise Unauthenticated("the account has just changed; log in again")
+            raise Unauthenticated(_("the account has just changed; log in again"))
         if method == Method.PASSKEY:
             is_right = _spend_assertion(owner, proof.passkey)
         elif method == Method.AUTHENTICATOR:
@@ -76,8 +80,8 @@ def check_factor(user: User, proof: Proof) -> Method:
     if is_right:
         return method
     if method == Method.PASSKEY:
-        raise Unauthenticated.of_field("passkey", "was not accepted for this account; try again")
-    raise Unauthenticated.of_field("code", "is wrong or was already used")
+        raise Unauthenticated.of_field("passkey", _("was not accepted for this account; try again"))
+    raise Unauthenticated.of_field("code", _("is wrong or was already used"))
 
 
 def check_second_step(user: User, proof: Proof, *, ip_address: str) -> Method:
@@ -106,7 +110,9 @@ def get_passkey_owner(credential: str) -> User:
     rows = Passkey.objects.filter(credential_id=passkeys.read_assertion(credential).credential_id)
     owner: User | None = User.objects.filter(id__in=rows.values("user_id")).first()
     if owner is None or owner.is_barred_demo:  # anybody could add a passkey to a demo account
-        raise Unauthenticated.of_field("passkey", "belongs to no account; it may have been removed")
+        raise Unauthenticated.of_field(
+            "passkey", _("belongs to no account; it may have been removed")
+        )
     return owner
 
 
@@ -134,19 +140,10 @@ def _spend_app_code(user: User, code: str) -> bool:
     if not is_allowed:
         FACTOR_CHECKS.labels(Method.AUTHENTICATOR.value, "delayed").inc()
         seconds = max(1, math.ceil((details["locked_until"] - timezone.now()).total_seconds()))
-        remedy = ", or use a recovery code" if user.two_factor else ""
         raise TooMany(
-            f"the last code was wrong; wait {_format_wait(seconds)}{remedy}", retry_after=seconds
+            describe_delay(seconds, has_recovery_codes=user.two_factor), retry_after=seconds
         )
     return bool(device.verify_token(code))
-
-
-def _format_wait(seconds: int) -> str:
-    if seconds > 90 * 60:
-        return f"{math.ceil(seconds / 3600)} hours"
-    if seconds > 90:
-        return f"{math.ceil(seconds / 60)} minutes"
-    return f"{seconds} seconds" if seconds > 1 else "a second"
 
 
 def forget_wrong_codes(user: User) -> None:

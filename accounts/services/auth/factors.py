@@ -9,6 +9,7 @@ from urllib.parse import quote
 
 from django.conf import settings
 from django.utils import timezone
+from django.utils.translation import gettext as _
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts import permissions, selectors
@@ -54,7 +55,7 @@ def begin_authenticator(current: CurrentSession) -> AuthenticatorKey:
     """
     with _adding(current) as user:
         TOTPDevice.objects.filter(user=user, confirmed=False).exclude(name=current.family).delete()
-        device, _ = TOTPDevice.objects.get_or_create(
+        device, _is_new = TOTPDevice.objects.get_or_create(
             user=user, confirmed=False, name=current.family
         )
     key = b32encode(device.bin_key).decode()
@@ -68,10 +69,12 @@ def add_authenticator(current: CurrentSession, *, code: str) -> Activation | Non
     with _adding(current) as user:
         device = TOTPDevice.objects.filter(user=user, confirmed=False, name=current.family).first()
         if device is None:
-            raise Conflict("this session is not setting up an authenticator app; get a key first")
+            raise Conflict(
+                _("this session is not setting up an authenticator app; get a key first")
+            )
         # The error also rolls back django-otp's wait. The user knows the key, and need not guess.
         if not device.verify_token(normalize_code(code)):
-            raise Invalid.of_field("code", "is wrong; check the key, and your device's clock")
+            raise Invalid.of_field("code", _("is wrong; check the key, and your device's clock"))
         if TOTPDevice.objects.filter(user=user, confirmed=True).delete()[0]:
             _withdraw_confirmations(user, keep=current)
         device.confirmed, device.name = True, _DEVICE_NAME
@@ -104,10 +107,10 @@ def add_passkey(current: CurrentSession, *, credential: str, name: str) -> Activ
         with _adding(current) as user:
             lock("accounts", f"passkey {passkey.credential_id}")
             if Passkey.objects.filter(credential_id=passkey.credential_id).exists():
-                raise Conflict.of_field("passkey", "was already added")
+                raise Conflict.of_field("passkey", _("was already added"))
             _check_passkey_limit(user)
             if not finish_step(Step.ADD_PASSKEY, challenge, user):
-                raise Invalid.of_field("passkey", "took too long; try again")
+                raise Invalid.of_field("passkey", _("took too long; try again"))
             passkey.id, passkey.user_id, passkey.name = id, user.id, name
             passkey.save(force_insert=True)
             return _finish_adding(user, current, mail="passkey_added")
@@ -119,7 +122,7 @@ def turn_on_two_factor(current: CurrentSession) -> Activation | None:
     """Lets the app from `enrol_staff` guard every log-in, and not only the admin. Idempotent."""
     with _adding(current) as user:
         if not selectors.has_factor(user):
-            raise Conflict("this account has no second factor; add one first")
+            raise Conflict(_("this account has no second factor; add one first"))
         return None if user.two_factor else _activate(user, current)
 
 
@@ -147,7 +150,7 @@ def remove_passkey(current: CurrentSession, *, passkey_id: int) -> None:
 def replace_recovery_codes(current: CurrentSession) -> list[str]:
     with _changing(current) as user:
         if not user.two_factor:
-            raise Conflict("two-step log-in is off; add a second factor first")
+            raise Conflict(_("two-step log-in is off; add a second factor first"))
         _withdraw_confirmations(user, keep=current)
         warn_owner("codes_replaced", user)
         return replace_codes(user.id)
@@ -158,7 +161,7 @@ def reset_factors(*, user_id: int, maker: str | None = None) -> None:
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
         if user is None or not (user.two_factor or any(selectors.get_factors(user))):
-            raise Conflict("this account has no second factor")
+            raise Conflict(_("this account has no second factor"))
         _remove_all(user, mail="factors_reset")
         end_all_sessions(user)
         if maker:
@@ -200,7 +203,7 @@ def _changing(current: CurrentSession) -> Iterator[User]:
 @contextmanager
 def _adding(current: CurrentSession) -> Iterator[User]:
     if not settings.SECOND_FACTOR:
-        raise TurnedOff("the site's operator has turned off adding second factors")
+        raise TurnedOff(_("the site's operator has turned off adding second factors"))
     with _changing(current) as user:
         permissions.add_factor.check(
             has_factor=selectors.has_factor(user),

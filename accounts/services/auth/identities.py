@@ -7,6 +7,7 @@ import logging
 
 from django.contrib.auth.models import Group
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import selectors
 from accounts.models import Application, Identity, User
@@ -32,7 +33,9 @@ def reserve_identity(claims: Claims) -> None:
     selectors.select_identity(claims).filter(~has_user()).delete()
     owner_ids = selectors.select_identity(claims).values("user_id")
     if owner := User.objects.filter(id__in=owner_ids).first():
-        raise Conflict(f"this person already has the linked account @{owner.username}")
+        raise Conflict(
+            _("this person already has the linked account @%(name)s") % {"name": owner.username}
+        )
 
 
 def add_identity(user: User, claims: Claims) -> None:
@@ -48,10 +51,10 @@ def link_identity(verified_user: User, claims: Claims, *, replaces: bool = False
         reserve_identity(claims)
         user: User | None = User.objects.lock(verified_user.id).get(verified_user.id)
         if user is None or user.session_epoch != verified_user.session_epoch:
-            raise Unauthenticated("the account has just changed; log in again")
+            raise Unauthenticated(_("the account has just changed; log in again"))
         if earlier := Identity.objects.filter(user_id=user.id).first():
             if not replaces:
-                raise Conflict("this account is already linked; ask the site's operator")
+                raise Conflict(_("this account is already linked; ask the site's operator"))
             _take_back_role(user, earlier)
             earlier.delete()
         add_identity(user, claims)

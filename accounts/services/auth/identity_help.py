@@ -1,6 +1,7 @@
 """Lets an administrator take an account from a thief's single sign-on, and give it to its owner."""
 
 from django.conf import settings
+from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.models import Identity, Intervention, User
@@ -15,7 +16,7 @@ from common.errors import Conflict, no_such
 def check_unlinkable(user: User, *, maker: User) -> None:
     _check_maker(user, maker)
     if not selectors.is_linked(user):
-        raise Conflict("this account is not linked to single sign-on")
+        raise Conflict(_("this account is not linked to single sign-on"))
 
 
 def unlink_by_staff(*, user_id: int, maker: User) -> None:
@@ -34,9 +35,9 @@ def check_linkable(user: User, *, maker: User) -> None:
     """Allows a link only where a password link cannot help. With one, members link themselves."""
     _check_maker(user, maker)
     if selectors.is_linked(user):
-        raise Conflict("this account is already linked; unlink it first")
+        raise Conflict(_("this account is already linked; unlink it first"))
     if not settings.OIDC_ISSUER or selectors.may_use_password(user):
-        raise Conflict("this account can have a password; make a password link instead")
+        raise Conflict(_("this account can have a password; make a password link instead"))
 
 
 def link_by_staff(*, user_id: int, subject: str, maker: User) -> None:

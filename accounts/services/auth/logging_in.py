@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
+from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.auth import attempts
@@ -50,16 +51,16 @@ def log_in(
 
 def log_in_suspended(*, email: str, password: str, ip_address: str, code: str = "") -> str:
     """Authenticates a suspended user, and returns a token for appeals (`suspension`)."""
-    user, _ = _authenticate(email, password, code, ip_address, permissions.log_in_suspended)
+    user, _method = _authenticate(email, password, code, ip_address, permissions.log_in_suspended)
     return suspension.issue_token(user.id)
 
 
 def authenticate_for_app(*, email: str, password: str, ip_address: str) -> User:
     """Serves OAuth's password grant, which has no field for a code. It starts no session."""
-    with _checking_password(email, password, ip_address) as (user, _):
+    with _checking_password(email, password, ip_address) as (user, _attempt):
         permissions.log_in.check(user)
         if user.two_factor:
-            raise Unauthenticated("this account has a second factor; log in through the browser")
+            raise Unauthenticated(_("this account has a second factor; log in through the browser"))
     return user
 
 
@@ -102,7 +103,7 @@ def confirm_session(
 ) -> None:
     """Repeats the log-in. Wrong credentials raise `Forbidden`."""
     if current.family is None:
-        raise Unauthenticated("this token is from an older version; refresh it")
+        raise Unauthenticated(_("this token is from an older version; refresh it"))
     user = get_session_owner(current)
     if not user.has_usable_password():  # the provider's log-in stands in for it
         has_passed = selectors.has_passed_first_step(user, current.family)
@@ -168,14 +169,14 @@ def matching_password(email: str, password: str, ip_address: str) -> Iterator[tu
     be a username. An account's e-mail address and username are rate-limited separately, because a
     shared limit would reveal that they belong together.
     """
-    if "@" in email[1:]:
-        email = with_ascii_domain(email)
-        label, account_key = "e-mail address", email
+    is_address = "@" in email[1:]
+    if is_address:
+        account_key = email = with_ascii_domain(email)
         users = User.objects.with_email(email)
         applications = Application.objects.filter(email=email.lower())
     else:
         name = email.removeprefix("@")
-        label, account_key = "username", placeholder_email(name)
+        account_key = placeholder_email(name)
         users, applications = User.objects.named(name), Application.select_named(name)
     with attempts.limit_attempts(account=account_key, ip_address=ip_address) as attempt:
         user: User | None = users.first()
@@ -183,9 +184,13 @@ def matching_password(email: str, password: str, ip_address: str) -> Iterator[tu
         # Checking an unusable password always fails, but takes as long as checking a real password.
         dummy = User(password=application.password if application else UNUSABLE_PASSWORD_PREFIX)
         if not (user or dummy).check_password(password):
-            raise Unauthenticated(f"there is no account with this {label} and password")
+            raise Unauthenticated(
+                _("there is no account with this e-mail address and password")
+                if is_address
+                else _("there is no account with this username and password")
+            )
         if user is None:
-            raise Unauthenticated("this account is still waiting for approval")
+            raise Unauthenticated(_("this account is still waiting for approval"))
         permissions.get_access.check(user)
         yield user, attempt
     if account_key != email and not attempt.awaits_factor:

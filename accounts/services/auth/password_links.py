@@ -4,6 +4,7 @@ import secrets
 
 from django.core import signing
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import passwords, permissions, selectors
 from accounts.mail import texts
@@ -26,11 +27,11 @@ def check_link_allowed(user: User, *, maker: User) -> None:
         by_administrator=maker.is_administrator, is_own_account=user.id == maker.id
     )
     if not user.is_active:
-        raise Conflict("this account is suspended; restore it first")
+        raise Conflict(_("this account is suspended; restore it first"))
     if user.has_left:
-        raise Conflict("this member has left; readmit them first")
+        raise Conflict(_("this member has left; readmit them first"))
     if not selectors.may_use_password(user):
-        raise Conflict("this account logs in only by single sign-on, so it has no password")
+        raise Conflict(_("this account logs in only by single sign-on, so it has no password"))
 
 
 def make_password_link(*, user_id: int, maker: User, is_stolen: bool = False) -> str:

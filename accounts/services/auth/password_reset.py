@@ -8,6 +8,7 @@ requests never wait for the mail server.
 from django.conf import settings
 from django.core import signing
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.mail import dropped, texts
@@ -31,12 +32,12 @@ _MAX_RECLAIM_MAILS = 10
 def forgot_password(*, email: str) -> None:
     """Queues a reset link, without revealing whether the e-mail address has an account."""
     if not texts.can_send():
-        raise Unavailable("this site sends no e-mail; ask its operators for a new password")
+        raise Unavailable(_("this site sends no e-mail; ask its operators for a new password"))
     email = email.lower()
     verdict = count_owner("forgot_account", email)
     if verdict and verdict.wait:
         raise TooMany(
-            "too many links for this address; use one of them, or try again later",
+            _("too many links for this address; use one of them, or try again later"),
             retry_after=verdict.wait,
         )
     ResetRequest.objects.bulk_create([ResetRequest(email=email)], ignore_conflicts=True)
@@ -49,7 +50,7 @@ def mail_links() -> None:
     Concurrent relays share the work. A mail that fails is tried again until the request expires.
     """
     expired = ResetRequest.objects.filter(asked_at__lt=timezone.now() - RESET_LINK_LIFETIME)
-    count, _ = expired.delete()
+    count, _counts = expired.delete()
     dropped.record_expired(count)
     send_due(ResetRequest, _mail)
 

@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from django.db.models import QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts.models import PendingLogin, Step, User
 from accounts.selectors.auth.apps import digest_of
@@ -55,7 +56,7 @@ def finish_step(step: Step, secret: str, user: User | None = None) -> bool:
 
 
 def expired_step_error() -> Unauthenticated:
-    return Unauthenticated.of_field("secret", "has expired or was used; log in again")
+    return Unauthenticated.of_field("secret", _("has expired or was used; log in again"))
 
 
 def prune_pending_logins() -> int:

@@ -11,6 +11,7 @@ from django.db import IntegrityError
 from django.db.models import Exists
 from django.db.models.functions import Now
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import passwords, permissions, selectors
 from accounts.auth import attempts, tokens
@@ -211,12 +212,12 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
     with atomic("accounts"):
         user: User | None = User.objects.lock(user_id).get(user_id)
         if user is None:
-            raise NotFound(f"no user {user_id}")
+            raise NotFound(_("no user %(id)s") % {"id": user_id})
         # A concurrent request may have ended the sessions.
         if of_epoch is not None and user.session_epoch != of_epoch:
-            raise Unauthenticated("the session has ended; log in again")
+            raise Unauthenticated(_("the session has ended; log in again"))
         if selectors.is_linked(user) and not user.is_superuser:
-            raise Conflict("this account logs in only by single sign-on, so it has no password")
+            raise Conflict(_("this account logs in only by single sign-on, so it has no password"))
         user.password = password_hash
         # A pending change of address may come from somebody who stole the old password.
         user.new_email = ""
@@ -255,7 +256,7 @@ def check_own_password(
 
 
 def missing_password_error() -> Malformed:
-    return Malformed.of_field("password", "is required")
+    return Malformed.of_field("password", _("is required"))
 
 
 def prune_admin_sessions() -> int:

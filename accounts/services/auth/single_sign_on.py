@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 from django.conf import settings
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.models import Method, Step, User
@@ -135,7 +136,7 @@ def _spend_step(callback: Callback) -> dict[str, Any]:
     else:
         return details
     _report("abandoned", f"state: {problem}")
-    advice = "your log-in has expired, or began in another tab or browser; try again"
+    advice = _("your log-in has expired, or began in another tab or browser; try again")
     raise Invalid(advice, fields={"state": [advice]})
 
 
@@ -148,8 +149,8 @@ def _check_response(callback: Callback) -> None:
         raise ProviderError(problem)
     _report("abandoned", problem)
     raise Invalid(
-        f"the log-in was cancelled or refused at {settings.OIDC_NAME}; "
-        "try again, or ask an administrator"
+        _("the log-in was cancelled or refused at %(provider)s; try again, or ask an administrator")
+        % {"provider": settings.OIDC_NAME}
     )
 
 
@@ -170,12 +171,18 @@ def _reporting_failure() -> Iterator[None]:
         yield
     except ProviderDown as error:
         _report("unreachable", str(error))
-        raise Invalid(f"we cannot reach {settings.OIDC_NAME}; try again in a few minutes") from None
+        raise Invalid(
+            _("we cannot reach %(provider)s; try again in a few minutes")
+            % {"provider": settings.OIDC_NAME}
+        ) from None
     except ProviderError as error:
         _report("failed", str(error))
         raise Invalid(
-            f"the log-in with {settings.OIDC_NAME} did not work; try again, "
-            "and tell an administrator if it keeps failing"
+            _(
+                "the log-in with %(provider)s did not work; try again, "
+                "and tell an administrator if it keeps failing"
+            )
+            % {"provider": settings.OIDC_NAME}
         ) from None
 
 

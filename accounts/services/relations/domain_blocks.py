@@ -10,6 +10,7 @@ from itertools import product
 
 from django.conf import settings
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.models import DomainBlock, DomainChange, ListMember, PersonDomain, User
@@ -38,10 +39,10 @@ _FOLLOW_FACTS = ("following", "followed_by", "requested", "requested_by")
 def block_domain(*, user_id: int, domain: str) -> str:
     """Blocks the domain in a host, URL or handle. Returns it as it is stored."""
     if not settings.FEDERATES:
-        raise Invalid("this site talks to no other server")
+        raise Invalid(_("this site talks to no other server"))
     domain = _parse(domain)
     if is_own_host(domain):
-        raise Invalid.of_field("domain", "is this site's own domain; name another server")
+        raise Invalid.of_field("domain", _("is this site's own domain; name another server"))
 
     def write(id: int) -> None:
         with locked_owner(user_id):
@@ -71,9 +72,11 @@ def unblock_domain(*, user_id: int, domain: str) -> str:
 def _parse(text: str) -> str:
     domain = extract_domain(text)
     if domain is None:
-        raise Invalid.of_field("domain", "must be a domain, such as example.org")
+        raise Invalid.of_field("domain", _("must be a domain, such as example.org"))
     if domain.count(".") >= MAX_LABELS:
-        raise Invalid.of_field("domain", f"has over {MAX_LABELS} parts; name a parent domain")
+        raise Invalid.of_field(
+            "domain", _("has over %(limit)s parts; name a parent domain") % {"limit": MAX_LABELS}
+        )
     return domain
 
 

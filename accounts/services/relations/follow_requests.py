@@ -2,6 +2,8 @@
 
 from functools import partial
 
+from django.utils.translation import gettext as _
+
 from accounts.models import Follow, FollowRequest, User
 from accounts.services.relations.follows import accept, end_request
 from accounts.services.relations.pairs import locked_pair
@@ -25,7 +27,7 @@ def accept_request(*, user_id: int, target_id: int) -> None:
             if pair.relation.requested_by:
                 accept(id, [target_id], user_id)
             elif not pair.relation.followed_by:
-                raise NotFound("this user does not ask to follow you")
+                raise NotFound(_("this user does not ask to follow you"))
 
     with_new_id(write, model=Follow)
 
@@ -39,7 +41,7 @@ def refuse_request(*, user_id: int, target_id: int) -> None:
 @periodic.when(lambda now: User.objects.filter(unlocking=True).order_by("id"))
 def accept_open_requests() -> None:
     """Accepts the requests to accounts that were unlocked, in batches. The relay calls it."""
-    for _ in range(_MAX_BATCHES):
+    for _batch in range(_MAX_BATCHES):
         user_id = User.objects.filter(unlocking=True).values_list("id", flat=True).first()
         if user_id is None:
             return

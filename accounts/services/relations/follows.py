@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from django.conf import settings
 from django.db.models import F
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.models import Follow, FollowRequest, User
@@ -135,7 +136,7 @@ def change_follow(
             FollowRequest.objects.filter(user_id=user_id, target_id=target_id).update(**changes)
         else:
             raise Invalid.of_field(
-                next(iter(changes)), "can be set only for a user whom you follow"
+                next(iter(changes)), _("can be set only for a user whom you follow")
             )
         event = FollowChanged(follower_id=user_id, following_id=target_id, at=timezone.now())
         outbox.publish(event, service="accounts")
@@ -147,7 +148,7 @@ def unfollow(*, follower_id: int, following_id: int) -> None:
         users = User.objects.lock(follower_id, following_id)
         permissions.use_account.check(users.get(follower_id))
         if not end_follow(follower_id, following_id) and not end_request(follower_id, following_id):
-            raise NotFound(f"you do not follow {following_id}")
+            raise NotFound(_("you do not follow %(id)s") % {"id": following_id})
         drop_after_commit("accounts", Change(relations=[(follower_id, following_id)]))
 
 

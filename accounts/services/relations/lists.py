@@ -6,6 +6,8 @@ These writes do not publish events, because members are not notified and lists h
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from django.utils.translation import gettext as _
+
 from accounts import permissions, selectors
 from accounts.models import ListMember, PeopleList
 from accounts.services.owned import create_once, locked_owner
@@ -79,4 +81,4 @@ def _locked_member(user_id: int, target_id: int) -> Iterator[None]:
 
 def _check_name(row: PeopleList) -> None:
     if PeopleList.objects.filter(user_id=row.user_id, name=row.name).exclude(id=row.id).exists():
-        raise Conflict.of_field("name", "is the name of another of your lists; choose another")
+        raise Conflict.of_field("name", _("is the name of another of your lists; choose another"))

@@ -47,7 +47,7 @@ def write(client: Elasticsearch, targets: Sequence[str], entries: Iterable[Entry
     if types <= _PERMANENT_ERRORS:
         raise ValueError(f"refused by the search index: {reason}")
     log.warning("%d writes refused by Elasticsearch, the first: %s", len(failures), reason)
-    raise Unavailable("the search index takes no writes")
+    raise Unavailable.of_backend("the search index takes no writes")
 
 
 def _action_metadata(target: str, entry: Entry) -> dict[str, Any]:

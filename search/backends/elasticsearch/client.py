@@ -47,7 +47,7 @@ def require_complete(response: Any) -> Any:
     ]
     if response.get("_shards", {}).get("failed") or set(errors) - {INDEX_NOT_FOUND}:
         log.warning("Elasticsearch: shards failed, or documents with %s", sorted(set(errors)))
-        raise Unavailable("the search index can't be used now")
+        raise Unavailable.of_backend("the search index can't be used now")
     return response
 
 
@@ -57,7 +57,7 @@ def translate_errors() -> Iterator[None]:
     try:
         yield
     except TransportError as error:
-        raise Unavailable("the search index is down") from error
+        raise Unavailable.of_backend("the search index is down") from error
     except (ApiError, ScanError) as error:
         log.warning("Elasticsearch refuses: %s", error)
-        raise Unavailable("the search index can't be used now") from error
+        raise Unavailable.of_backend("the search index can't be used now") from error

@@ -186,7 +186,7 @@ class ElasticsearchIndex:
         for _ in range(_MAX_WRITE_ATTEMPTS):
             if bulk.write(self.background_client, self.targets(), entries):
                 return
-        raise Unavailable("the search index is being replaced")
+        raise Unavailable.of_backend("the search index is being replaced")
 
     def _create(self) -> None:
         self.prepare()

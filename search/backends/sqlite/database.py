@@ -86,7 +86,7 @@ class Database:
                 )
             else:
                 log.warning("the search index can't be used: %s", error)
-            raise Unavailable("the search index can't be used now") from error
+            raise Unavailable.of_backend("the search index can't be used now") from error
 
     def _connect(self, inode: int | None) -> sqlite3.Connection:
         """Returns this thread's connection. Opens it on first use, and for a replaced file."""

@@ -5,6 +5,8 @@ A visibility that the author chose is used as it is. Otherwise each save narrows
 stored as `visibility`, so that the draft stays private after a rollback to data format 3.
 """
 
+from django.utils.translation import gettext as _
+
 from common.errors import Invalid, NotFound, Unavailable
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Visibility
 from grpc_services.domain.constants import narrowest
@@ -29,7 +31,7 @@ def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) 
         widest = _find_visibility(earlier_parent, draft.user_id)
         if widest is None:
             raise Invalid.of_field(
-                "visibility", "must be chosen, because the answered tweet is gone"
+                "visibility", _("must be chosen, because the answered tweet is gone")
             )
     parent_visibility = _find_visibility(reply_to, draft.user_id) if reply_to else PUBLIC
     if parent_visibility is None and not (widest and earlier_parent == reply_to):

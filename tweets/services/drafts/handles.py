@@ -7,6 +7,8 @@ known owner of each handle, for as long as the handle stays in the text.
 from collections.abc import Sequence
 from contextlib import suppress
 
+from django.utils.translation import gettext as _
+
 from common.errors import Invalid, Unavailable
 from common.fediverse.handles import find_handles
 from grpc_services.clients.enforcement import find_user_ids
@@ -43,8 +45,11 @@ def check_owners(draft: Draft, tweets: Sequence[Tweet]) -> None:
     for handle, id in current_ids.items():
         if id in recipient_ids and id != owners[_KEY_PREFIX + handle]:
             raise Invalid(
-                f"@{handle} has passed to another account since you wrote this; "
-                "remove the handle, or write a new tweet"
+                _(
+                    "@%(name)s has passed to another account since you wrote this; "
+                    "remove the handle, or write a new tweet"
+                )
+                % {"name": handle}
             )
 
 

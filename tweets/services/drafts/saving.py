@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from typing import TypedDict, Unpack
 
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import Conflict, Invalid
@@ -64,7 +65,8 @@ def save_draft(
             _lock_drafts_of(user_id)
             if Draft.objects.filter(user_id=user_id).count() >= MAX_DRAFTS:
                 raise Invalid(
-                    f"you have {MAX_DRAFTS} drafts and scheduled tweets; delete one first"
+                    _("you have %(limit)s drafts and scheduled tweets; delete one first")
+                    % {"limit": MAX_DRAFTS}
                 )
             _store(draft, is_new=True)
             record([id])
@@ -143,8 +145,11 @@ def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
         for name, user_id in _find_name_owners(tweets).items():
             if draft.meanings.get(name, user_id) != user_id:
                 raise Invalid(
-                    f"@{name} no longer means the same account as when you scheduled this; "
-                    "check the name"
+                    _(
+                        "@%(name)s no longer means the same account as when you scheduled this; "
+                        "check the name"
+                    )
+                    % {"name": name}
                 )
     return tweets
 
@@ -191,9 +196,11 @@ def _apply(draft: Draft, fields: DraftFields) -> None:
 def _check_time(moment: datetime | None) -> None:
     now = timezone.now()
     if moment and moment <= now:
-        raise Invalid.of_field("scheduled_at", "must be in the future")
+        raise Invalid.of_field("scheduled_at", _("must be in the future"))
     if moment and moment > now + MAX_SCHEDULE_AHEAD:
-        raise Invalid.of_field("scheduled_at", f"must be within {MAX_SCHEDULE_AHEAD.days} days")
+        raise Invalid.of_field(
+            "scheduled_at", _("must be within %(limit)s days") % {"limit": MAX_SCHEDULE_AHEAD.days}
+        )
 
 
 def _check_posts(draft: Draft) -> None:
@@ -255,10 +262,9 @@ def _find_position(draft: Draft, moment: datetime) -> int:
         user_id=draft.user_id, scheduled_at__gt=moment - _MINUTE, scheduled_at__lt=moment + _MINUTE
     ).exclude(id=draft.id)
     if sum(len(other.parts) for other in (draft, *nearby_drafts)) > MAX_SCHEDULED_PER_MINUTE:
-        problem = (
-            "must be another minute: "
-            f"at most {MAX_SCHEDULED_PER_MINUTE} of your tweets fit into one"
-        )
+        problem = _("must be another minute: at most %(limit)s of your tweets fit into one") % {
+            "limit": MAX_SCHEDULED_PER_MINUTE
+        }
         raise Invalid.of_field("scheduled_at", problem)
     if draft.position and created_at(draft.position) == moment:
         return draft.position  # an edit keeps the order
@@ -278,14 +284,14 @@ def _hold_media(draft: Draft) -> None:
             if post_media_ids & posted_ids:
                 raise upload_in_use_error()
             if post_media_ids & drafted_ids:
-                problem = "another draft or part has this upload; upload the file again"
+                problem = _("another draft or part has this upload; upload the file again")
                 raise Invalid.of_field("media_ids", problem)
         drafted_ids |= post_media_ids
     DraftMedia.objects.bulk_create(DraftMedia(media_id=id, draft_id=draft.id) for id in ids)
 
 
 def _remove(draft: Draft) -> None:
-    num_deleted, _ = draft.if_unchanged().delete()
+    num_deleted, _counts = draft.if_unchanged().delete()
     if not num_deleted:
         raise _conflict_error()
     if draft.recipient_ids:
@@ -304,4 +310,4 @@ def _clear_failure(draft: Draft) -> None:
 
 
 def _conflict_error() -> Conflict:
-    return Conflict("the draft was posted, changed or deleted just now; load it again")
+    return Conflict(_("the draft was posted, changed or deleted just now; load it again"))

@@ -14,6 +14,7 @@ from typing import Any
 
 from django.db import IntegrityError
 from django.utils import timezone
+from django.utils.translation import gettext_noop
 
 from common import privacy
 from common.database.transactions import atomic, lock, violates_constraint
@@ -72,7 +73,7 @@ def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> ImportRes
         except IntegrityError as error:
             if not violates_constraint(error, *_ID_CONSTRAINTS):
                 raise
-    raise Unavailable("the tweets' ids were taken: try again")
+    raise Unavailable.of_backend("the tweets' ids were taken: try again")
 
 
 def _claim(tweet: ImportedTweet, user_id: int) -> _ClaimedMedia:
@@ -202,17 +203,17 @@ def _find_refusal(
     tweet: ImportedTweet, copies: str | None, number: int, *, is_deleted: bool
 ) -> str:
     if is_deleted:
-        return "this tweet was on this site before, and was deleted"
+        return gettext_noop("this tweet was on this site before, and was deleted")
     if number >= MAX_IMPORTED_TWEETS:
         return f"you can import at most {MAX_IMPORTED_TWEETS:,} tweets"
     if not EARLIEST_DATE <= tweet.created_at <= timezone.now():
         return f"the date is before {EARLIEST_DATE.year} or in the future"
     if copies is None:
-        return "a picture of this tweet was removed, or another tweet has it"
+        return gettext_noop("a picture of this tweet was removed, or another tweet has it")
     if len(tweet.content) > MAX_CONTENT_LENGTH:
         return f"the text is longer than {MAX_CONTENT_LENGTH:,} characters"
     if not copies and (not tweet.content or is_invisible(tweet.content)):
-        return "this tweet has neither text nor picture"
+        return gettext_noop("this tweet has neither text nor picture")
     return ""
 
 
