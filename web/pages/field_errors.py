@@ -51,7 +51,3 @@ def describe_problem(field: str, problem: str) -> str:
         return problem
     subject = _SUBJECTS.get(name) or "the " + name.removesuffix("_id").replace("_", " ")
     return f"{subject} {problem}"
-
-
-def name_problem(subject: str, problem: str) -> str:
-    return f"{subject} {problem}"
