@@ -9,14 +9,17 @@ from urllib.parse import quote
 
 from django.template.defaultfilters import capfirst, pluralize, truncatechars
 from django.templatetags.static import static
-from django.utils.html import format_html
+from django.utils.formats import date_format, number_format
+from django.utils.html import conditional_escape, format_html, format_html_join
 from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext
 from jinja2 import ChainableUndefined, Environment
 from jinja2.ext import Extension
 from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
 from common.fediverse.handles import shorten_handle, shorten_host
-from common.languages import format_number
+from common.languages import format_number, memoize_by_language
 from common.limits import media
 from common.site.profile import DEFAULT_DESCRIPTION
 from common.text.length import measure
@@ -28,18 +31,19 @@ from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.display.content import external_link, render_content, render_text, render_unlinked
 from web.page_languages import is_machine_translated
-from web.pages.field_errors import describe_problem
+from web.pages.field_errors import describe_problem, name_problem
 from web.scripts import load_module
 from web.wording import reword
 
 _AUDIENCE_LABELS = {
     "unlisted": UNLISTED_LABEL,
-    "followers": "Followers and the mentioned only",
-    "mentioned": "Direct message",
+    "followers": gettext_lazy("Followers and the mentioned only"),
+    "mentioned": gettext_lazy("Direct message"),
 }
 # Lists show this many lines of a tweet (tweets.css). A small phone fits this much into a line.
 _MAX_LINES, _LINE_LENGTH = 20, 24
 _EXCERPT_LENGTH = 400
+_MAX_LANGUAGES = 32
 
 
 class _Environment(Environment):
@@ -90,6 +94,7 @@ def environment(**options: Any) -> Environment:
         "capfirst": capfirst,
         "card_source": gallery.card_source,
         "content": render_content,
+        "date_and_time": date_and_time,
         "drawn_avatar": drawn_avatar_of,
         "excerpt": excerpt,
         "avatar": avatar_of,
@@ -103,6 +108,7 @@ def environment(**options: Any) -> Environment:
         "linked": render_text,
         "may_be_cut": may_be_cut,
         "module": load_module,
+        "muted_label": muted_label,
         "kind_label": gallery.kind_label,
         "lang": lang_attribute,
         "embeddable_media": gallery.embeddable_media,
@@ -117,26 +123,42 @@ def environment(**options: Any) -> Environment:
         "shorten": shorten,
         "shorten_handle": shorten_handle,
         "shorten_host": shorten_host,
+        "reveal_label": gallery.reveal_label,
         "static": static,
         "time": time,
         "truncatechars": truncatechars,
-        "warning": warning_of,
+        "undescribed_label": gallery.undescribed_label,
+        "warning": translated_warning,
         "unlinked": render_unlinked,
     }
+    jinja.globals["limits"] = media
     # These macros are globals, because importing them in templates would take 2% of a page's time.
     for name in ("new_items_button", "next_link", "gallery", "poll_fields"):
-        jinja.globals[name] = vars(jinja.get_template(f"web/{name}.html").module)[name]
-    poll_fields: Any = jinja.globals["poll_fields"]
-    jinja.globals["no_poll_fields"] = poll_fields()
-    jinja.globals["limits"] = media
+        jinja.globals[name] = _load_macro(jinja, f"web/{name}.html", name)
+    # Home's composer is empty, and these parts of it have the most texts.
+    for name, render in (
+        ("empty_poll_fields", _load_macro(jinja, "web/poll_fields.html", "poll_fields")),
+        ("empty_pictures_tool", _load_macro(jinja, "web/composer_fields.html", "pictures_tool")),
+    ):
+        jinja.globals[name] = memoize_by_language(_MAX_LANGUAGES)(render)
+    jinja.globals["name_problem"] = name_problem
     jinja.globals["default_description"] = DEFAULT_DESCRIPTION
     jinja.globals |= {"public_label": PUBLIC_LABEL, "unlisted_label": UNLISTED_LABEL}
     return jinja
 
 
-@cache
+def _load_macro(jinja: Environment, template: str, name: str) -> Any:
+    return vars(jinja.get_template(template).module)[name]
+
+
 def icon(name: str, label: str = "") -> SafeString:
-    """Renders an icon. Screen readers skip it unless it has a label."""
+    """Renders an icon. Screen readers skip it unless it has a label, which may be lazy."""
+    return _render_icon(name, conditional_escape(label))
+
+
+@cache
+def _render_icon(name: str, label: SafeString) -> SafeString:
+    """Memoizes the HTML. The label is already translated, so it tells the languages apart."""
     if label:
         return format_html(
             '<i class="i {}" role="img" aria-label="{}" title="{}"></i>', name, label, label
@@ -152,9 +174,13 @@ def time(moment: str | None) -> str:
     return format_html(
         '<time datetime="{}" title="{}">{}</time>',
         moment,
-        f"{when:%-d %B %Y, %H:%M} UTC",
-        f"{when:%-d %b %Y}",
+        f"{date_and_time(when)} UTC",
+        date_format(when, pgettext("date format", "j M Y")),
     )
+
+
+def date_and_time(when: datetime) -> str:
+    return date_format(when, pgettext("date format", "j F Y, H:i"))
 
 
 def tweet_url(tweet: Tweet) -> str:
@@ -190,18 +216,34 @@ def remote_suffix(user: UserSummary | None) -> str:
 def byline(user: UserSummary | None) -> str:
     """Names a user in a title. Titles get cut, so a remote person's display name is left out."""
     if not user:
-        return "Author unavailable"
+        return _("Author unavailable")
     if "@" in user["username"]:
         return f"@{shorten_handle(user['username'])}"
     return f"{user['display_name']} (@{user['username']})"
 
 
+def translated_warning(tweet: TweetContent) -> str:
+    """Works like `warning_of`, but the site's own warning is in the page's language."""
+    return tweet["content_warning"] or (_("Sensitive") if warning_of(tweet) else "")
+
+
+def muted_label(tweet: Tweet) -> SafeString:
+    """Names the muted words that hide the tweet."""
+    phrases = format_html_join(", ", "<bdi>{}</bdi>", zip(tweet["filtered"]))
+    return _fill(_("Muted: %(words)s"), words=phrases)
+
+
+def _fill(text: str, **values: SafeString) -> SafeString:
+    """Escapes a translated text, and inserts HTML into it."""
+    return SafeString(conditional_escape(text) % values)
+
+
 def preview(tweet: Tweet) -> str:
     """Returns a plain-text summary of the tweet, or the warning that hides it."""
-    if warning := warning_of(tweet):
-        return f"Content warning: {warning}"
+    if warning := translated_warning(tweet):
+        return _("Content warning: %(warning)s") % {"warning": warning}
     text: str = tweet["content"] or gallery.describe_media(tweet)
-    return text or ("Quote" if tweet.get("quote_of") else "")
+    return text or (pgettext("noun", "Quote") if tweet.get("quote_of") else "")
 
 
 def render_preview(tweet: Tweet, max_length: int | None = None) -> SafeString:
@@ -210,7 +252,8 @@ def render_preview(tweet: Tweet, max_length: int | None = None) -> SafeString:
     text = own_text or preview(tweet)
     html = render_unlinked(truncatechars(text, max_length) if max_length else text)
     if tweet["content_warning"]:
-        return format_html("Content warning: <bdi{}>{}</bdi>", lang_attribute(tweet), html)
+        warning = format_html("<bdi{}>{}</bdi>", lang_attribute(tweet), html)
+        return _fill(_("Content warning: %(warning)s"), warning=warning)
     if own_text and (lang := lang_attribute(tweet)):
         return format_html("<span{}>{}</span>", lang, html)
     return html
@@ -238,10 +281,17 @@ def shorten(number: int | None) -> str:
     """Formats 1234 as 1.2K, and 0 as an empty string."""
     if not number:
         return ""
-    for size, letter in ((1_000_000, "M"), (1_000, "K")):
-        if number >= size:
-            return f"{number / size:.1f}".removesuffix(".0") + letter
+    if number >= 1_000_000:
+        # Translators: This abbreviates millions on a small button, as in 1.2M.
+        return _("%(number)sM") % {"number": _round_to_tenths(number / 1_000_000)}
+    if number >= 1_000:
+        # Translators: This abbreviates thousands on a small button, as in 1.2K.
+        return _("%(number)sK") % {"number": _round_to_tenths(number / 1_000)}
     return str(number)
+
+
+def _round_to_tenths(number: float) -> str:
+    return number_format(f"{number:.1f}".removesuffix(".0"))
 
 
 def badge(number: int | None) -> str:

@@ -5,12 +5,25 @@ from functools import cache
 from zoneinfo import ZoneInfo, available_timezones
 
 from django.http import HttpRequest, HttpResponse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext
 
 from common.errors import Invalid
+from common.languages import memoize_by_language
 from web.visitors import COOKIE_LIFETIME
 
 _COOKIE = "zone"
-_REGIONS = ("Africa", "America", "Asia", "Atlantic", "Australia", "Europe", "Indian", "Pacific")
+_REGIONS = {
+    "Africa": gettext_lazy("Africa"),
+    "America": gettext_lazy("America"),
+    "Asia": gettext_lazy("Asia"),
+    "Atlantic": gettext_lazy("Atlantic"),
+    "Australia": gettext_lazy("Australia"),
+    "Europe": gettext_lazy("Europe"),
+    # Translators: These are the time zones of the Indian Ocean.
+    "Indian": gettext_lazy("Indian"),
+    "Pacific": gettext_lazy("Pacific"),
+}
 
 
 @cache
@@ -19,19 +32,21 @@ def list_names() -> tuple[str, ...]:
     return ("UTC", *sorted(name for name in available_timezones() if "/" in name))
 
 
-@cache
+@memoize_by_language(32)
 def group_by_region() -> dict[str, list[tuple[str, str]]]:
     """Returns the name and label of each zone, grouped by region.
 
     A label begins with the city, so that typing the city selects the zone in the menu.
     """
-    groups: dict[str, list[tuple[str, str]]] = {region: [] for region in (*_REGIONS, "Other")}
+    labels = {region: str(label) for region, label in _REGIONS.items()}
+    other = pgettext("time zones", "Other")
+    groups: dict[str, list[tuple[str, str]]] = {label: [] for label in (*labels.values(), other)}
     for name in list_names():
         region, *places = name.replace("_", " ").split("/")
-        if region in _REGIONS:
-            groups[region].append((name, ", ".join([*reversed(places), region])))
+        if label := labels.get(region):
+            groups[label].append((name, ", ".join([*reversed(places), label])))
         else:
-            groups["Other"].append((name, name.replace("_", " ")))
+            groups[other].append((name, name.replace("_", " ")))
     return {region: sorted(zones, key=lambda zone: zone[1]) for region, zones in groups.items()}
 
 
@@ -50,13 +65,13 @@ def read_time(local_time: str, zone_name: str) -> datetime:
     If the time occurs twice because clocks are set back, the first occurrence is used.
     """
     if zone_name not in list_names():
-        raise Invalid("choose a time zone from the list")
+        raise Invalid(_("choose a time zone from the list"))
     zone = ZoneInfo(zone_name)
     try:
         moment = datetime.fromisoformat(local_time).replace(tzinfo=zone)
         round_trip = moment.astimezone(UTC).astimezone(zone)
     except (ValueError, OverflowError):
-        raise Invalid("enter a date and a time, such as 2027-03-01 09:00") from None
+        raise Invalid(_("enter a date and a time, such as 2027-03-01 09:00")) from None
     if round_trip != moment:
-        raise Invalid("clocks skip this time when summer time begins; choose another one")
+        raise Invalid(_("clocks skip this time when summer time begins; choose another one"))
     return moment

@@ -1,10 +1,20 @@
 """The labels of the two widest audiences, which depend on who may read the site."""
 
-from typing import cast
-
 from django.conf import settings
 from django.utils.functional import lazy
-from django.utils.text import format_lazy
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
-PUBLIC_LABEL = lazy(lambda: "Members" if settings.MEMBERS_ONLY else "Everyone", str)()
-UNLISTED_LABEL = cast(str, format_lazy("{}, but not in searches", PUBLIC_LABEL))
+
+def _name_public() -> str:
+    return pgettext("audience", "Members") if settings.MEMBERS_ONLY else _("Everyone")
+
+
+def _name_unlisted() -> str:
+    if settings.MEMBERS_ONLY:
+        return _("Members, but not in searches")
+    return _("Everyone, but not in searches")
+
+
+PUBLIC_LABEL = lazy(_name_public, str)()
+UNLISTED_LABEL = lazy(_name_unlisted, str)()

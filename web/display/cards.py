@@ -6,8 +6,10 @@ from typing import Literal, NamedTuple
 import orjson
 from django.conf import settings
 from django.template.loader import get_template
+from django.utils.translation import gettext_lazy
 from markupsafe import Markup
 
+from common.languages import current_language
 from common.memoizing import dump_key, memoize_small
 from hydration.messages import is_in_chat
 from operations.json_types import Tweet
@@ -15,11 +17,11 @@ from web.display.linked_tweets import add_linked_tweets
 from web.lookups import find_users
 
 UndoAction = Literal["unlike", "undo_repost", "remove_bookmark", "detach"]
-_UNDO_LABELS: dict[UndoAction, str] = {
-    "unlike": "Unlike",
-    "undo_repost": "Undo repost",
-    "remove_bookmark": "Remove bookmark",
-    "detach": "Remove my post from it",
+_UNDO_LABELS = {
+    "unlike": gettext_lazy("Unlike"),
+    "undo_repost": gettext_lazy("Undo repost"),
+    "remove_bookmark": gettext_lazy("Remove bookmark"),
+    "detach": gettext_lazy("Remove my post from it"),
 }
 # The number of cards that a process memoizes. Each takes about 6 kB.
 _CACHE_SIZE = 4096
@@ -46,10 +48,12 @@ def render_cards(
     page = list(tweets)
     add_linked_tweets(page)
     names = {} if options.get("placement") else find_parent_authors(page)
+    language = current_language()
     cards = [
         render_card(
             tweet,
             viewer_id=viewer_id,
+            language=language,
             parent_username=names.get(tweet["parent_user_id"] or "", "") if tweet else "",
             **options,
         )
@@ -78,16 +82,21 @@ def render_card(
     placement: str = "",
     label: str = "",
     parent_username: str = "",
+    language: str = "",
 ) -> Markup:
     """Renders one tweet. None means that the viewer may not see it, and gives a placeholder.
 
     `placement` is `thread` for a tweet that is shown within its thread, and `focus` for the main
-    tweet of a thread's page.
+    tweet of a thread's page. A caller with many tweets passes the active `language`, which saves
+    looking it up for each.
     """
+    language = language or current_language()
     if tweet is None:
-        return _render("web/unavailable.html", b"null", _Role())
+        return _render(language, "web/unavailable.html", b"null", _Role())
     role = _role_of(viewer_id, tweet)
-    return _render("web/tweet.html", dump_key(tweet), role, placement, label, parent_username)
+    return _render(
+        language, "web/tweet.html", dump_key(tweet), role, placement, label, parent_username
+    )
 
 
 def render_unavailable(tweet_ids: Iterable[str], undo: UndoAction) -> Markup:
@@ -102,11 +111,14 @@ def render_unavailable(tweet_ids: Iterable[str], undo: UndoAction) -> Markup:
 
 
 def render_actions(tweet: Tweet, *, viewer_id: int | None) -> Markup:
-    return _render("web/actions.html", dump_key(tweet), _role_of(viewer_id, tweet))
+    return _render(
+        current_language(), "web/actions.html", dump_key(tweet), _role_of(viewer_id, tweet)
+    )
 
 
 @memoize_small(_CACHE_SIZE)
 def _render(
+    _language: str,
     template: str,
     json: bytes,
     role: _Role,

@@ -7,6 +7,7 @@ from typing import Any, cast
 from zlib import crc32
 
 import orjson
+from django.utils.translation import gettext as _
 
 from common.fediverse.handles import shorten_host
 from common.times import parse_time
@@ -62,8 +63,11 @@ def list_member_ids(chat: Chat) -> list[str]:
 def _name_hosts(chat: Chat) -> str:
     """Lists the servers of the chat's remote members, whose handles may not fit on the screen."""
     hosts = sorted({user["username"].partition("@")[2] for user in chat["users"]} - {""})
-    rest = " and others" if len(hosts) > _MAX_NAMED_HOSTS else ""
-    return ", ".join(map(shorten_host, hosts[:_MAX_NAMED_HOSTS])) + rest
+    names = ", ".join(map(shorten_host, hosts[:_MAX_NAMED_HOSTS]))
+    if len(hosts) <= _MAX_NAMED_HOSTS:
+        return names
+    # Translators: The value lists servers, such as "one.example, two.example".
+    return _("%(hosts)s and others") % {"hosts": names}
 
 
 def present_messages(

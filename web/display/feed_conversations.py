@@ -1,15 +1,18 @@
 """The HTML of the home feed, in which the tweets of a conversation are grouped."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
+from functools import partial
 
-from markupsafe import Markup
+from django.utils.translation import gettext as _
+from markupsafe import Markup, escape
 
+from common.languages import current_language
 from operations.json_types import Tweet
 from operations.responses import FeedPage
 from web.display.cards import find_parent_authors, render_card
 from web.display.linked_tweets import add_linked_tweets
 
-_THREAD_LINK = Markup('<a class="rest" href="/t/{}">Show this thread</a>')
+_THREAD_LINK = Markup('<a class="rest" href="/t/{}">{}</a>')
 
 
 def render_conversations(feed: FeedPage, *, viewer_id: int | None) -> Markup:
@@ -17,12 +20,15 @@ def render_conversations(feed: FeedPage, *, viewer_id: int | None) -> Markup:
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
     add_linked_tweets(feed["tweets"])
     names = find_parent_authors(feed["tweets"])
+    card = partial(render_card, viewer_id=viewer_id, language=current_language())
+    label = escape(_("Conversation"))
     blocks = [
         _render_conversation(
             [tweets[id] for id in conversation["tweet_ids"]],
             conversation["gaps_after"],
             names,
-            viewer_id,
+            card,
+            label,
         )
         for conversation in feed["conversations"]
     ]
@@ -33,7 +39,8 @@ def _render_conversation(
     tweets: Sequence[Tweet],
     gaps_after: Collection[str],
     names: Mapping[str, str],
-    viewer_id: int | None,
+    card: Callable[..., Markup],
+    label: Markup,
 ) -> str:
     """Renders a conversation as chains of consecutive replies, each joined by a vertical line.
 
@@ -43,16 +50,14 @@ def _render_conversation(
     previous_id = ""
     for tweet in tweets:
         if tweet["parent_id"] == previous_id or previous_id in gaps_after:
-            chains[-1].append(render_card(tweet, viewer_id=viewer_id, placement="thread"))
+            chains[-1].append(card(tweet, placement="thread"))
         else:
             parent_username = names.get(tweet["parent_user_id"] or "", "")
-            chains.append(
-                [render_card(tweet, viewer_id=viewer_id, parent_username=parent_username)]
-            )
+            chains.append([card(tweet, parent_username=parent_username)])
         previous_id = tweet["id"]
         if previous_id in gaps_after:
-            chains[-1].append(_THREAD_LINK.format(previous_id))
+            chains[-1].append(_THREAD_LINK.format(previous_id, _("Show this thread")))
     if len(tweets) == 1:
         return chains[0][0]
     joined = "".join(f"<div>{''.join(chain)}</div>" for chain in chains)
-    return f'<div class="story" role="group" aria-label="Conversation">{joined}</div>'
+    return f'<div class="story" role="group" aria-label="{label}">{joined}</div>'

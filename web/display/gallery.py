@@ -3,9 +3,26 @@
 import math
 from string import ascii_lowercase, ascii_uppercase, digits
 
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext
+
 from operations.json_types import Attachment, Tweet
 
-_NOUNS = {"gif": "GIF", "video": "Video"}
+_NOUNS = {
+    "image": gettext_lazy("Picture"),
+    "gif": gettext_lazy("GIF"),
+    "video": gettext_lazy("Video"),
+}
+_REVEAL_LABELS = {
+    "image": gettext_lazy("Show picture"),
+    "gif": gettext_lazy("Show gif"),
+    "video": gettext_lazy("Show video"),
+}
+_UNDESCRIBED_LABELS = {
+    "image": gettext_lazy("Picture without a description"),
+    "gif": gettext_lazy("GIF without a description"),
+    "video": gettext_lazy("Video without a description"),
+}
 # https://github.com/woltapp/blurhash/blob/master/Algorithm.md
 _BASE83 = f"{digits}{ascii_uppercase}{ascii_lowercase}#$%*+,-.:;=?@[]^_{{|}}~"
 # A single attachment is cropped if its ratio of width to height is outside this range.
@@ -16,13 +33,24 @@ _MAX_PREVIEW_RATIO = 2
 
 
 def kind_label(attachment: Attachment) -> str:
-    return _NOUNS.get(attachment["kind"], "Picture")
+    return str(_NOUNS[attachment["kind"]])
+
+
+def undescribed_label(attachment: Attachment) -> str:
+    return str(_UNDESCRIBED_LABELS[attachment["kind"]])
+
+
+def reveal_label(attachments: list[Attachment]) -> str:
+    """Returns the label of the button that reveals the attachments."""
+    if (num := len(attachments)) == 1:
+        return str(_REVEAL_LABELS[attachments[0]["kind"]])
+    return ngettext("Show %(num)s picture", "Show %(num)s pictures", num) % {"num": num}
 
 
 def length_label(attachment: Attachment) -> str:
     """Returns a video's duration, such as "1:05", or "GIF"."""
     minutes, seconds = divmod(math.ceil(attachment["duration"] or 0), 60)
-    return "GIF" if attachment["kind"] == "gif" else f"{minutes}:{seconds:02}"
+    return _("GIF") if attachment["kind"] == "gif" else f"{minutes}:{seconds:02}"
 
 
 def describe_media(tweet: Tweet) -> str:
@@ -30,7 +58,10 @@ def describe_media(tweet: Tweet) -> str:
     attachments = tweet["media"]
     if not attachments:
         return ""
-    name = f"{len(attachments)} pictures" if len(attachments) > 1 else kind_label(attachments[0])
+    if (num := len(attachments)) == 1:
+        name = kind_label(attachments[0])
+    else:
+        name = ngettext("%(num)s picture", "%(num)s pictures", num) % {"num": num}
     alt = attachments[0]["alt"]
     return f"{name}: {alt}" if alt and not tweet["sensitive"] else name
 

@@ -2,11 +2,13 @@
 
 import random
 from collections.abc import Mapping
-from functools import cache
 from typing import NamedTuple
 
 from django.conf import settings
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
+from common.languages import memoize_by_language
 from grpc_services.domain.constants import MAX_MESSAGE_LENGTH, POLICY_CHOICES, narrowest
 from hydration.shapes import Json
 from operations.json_types import Tweet
@@ -19,14 +21,14 @@ from web.visitors import Defaults, Request, recall_defaults
 _AUDIENCE_LABELS = {
     "public": PUBLIC_LABEL,
     "unlisted": UNLISTED_LABEL,
-    "followers": "Followers",
-    "mentioned": "Direct message",
+    "followers": gettext_lazy("Followers"),
+    "mentioned": gettext_lazy("Direct message"),
 }
 _AUDIENCE_EXPLANATIONS = {
-    "public": "Also in searches, in Explore and under its hashtags",
-    "unlisted": "On your profile, by its link, and for your followers",
-    "followers": "Only your followers, and the people you mention",
-    "mentioned": "Only the people you send it to",
+    "public": gettext_lazy("Also in searches, in Explore and under its hashtags"),
+    "unlisted": gettext_lazy("On your profile, by its link, and for your followers"),
+    "followers": gettext_lazy("Only your followers, and the people you mention"),
+    "mentioned": gettext_lazy("Only the people you send it to"),
 }
 FORM_FIELDS = (
     "content",
@@ -45,25 +47,11 @@ class Audience(NamedTuple):
     is_usual: bool  # whether it is the default option
     is_wider: bool  # whether it is wider than the audience of the restricted parent
     visibility: str = ""  # the visibility that the option stands for, even if its value is empty
-
-    @property
-    def explanation(self) -> str:
-        return _AUDIENCE_EXPLANATIONS.get(self.visibility, "")
+    explanation: str = ""
 
     @property
     def icon_name(self) -> str:
         return {"": "eye", "mentioned": "envelope"}.get(self.visibility, self.visibility)
-
-
-# The options for a draft reply whose parent is gone, so that its default audience is unknown. The
-# API refuses to save such a draft until the user chooses an audience.
-_AUDIENCES_WITHOUT_DEFAULT = (
-    Audience("", "Choose who can see it", is_usual=True, is_wider=False),
-    *(
-        Audience(value, name, is_usual=False, is_wider=False, visibility=value)
-        for value, name in _AUDIENCE_LABELS.items()
-    ),
-)
 
 
 def composer_context(
@@ -89,7 +77,7 @@ def composer_context(
     return {
         "reply_to": reply_to,
         "quoted": quoted,
-        "label": "Post your reply" if reply_to else "What is happening?",
+        "label": _("Post your reply") if reply_to else _("What is happening?"),
         "autosave": autosave_key,  # the name under which the browser saves the text
         "draft": None,
         "offers_preview": settings.LINK_PREVIEWS and not quoted,
@@ -117,32 +105,58 @@ def _choose_audiences(
     """Returns the audience options. A draft's default is capped by its `widest_visibility`."""
     widest = draft["widest_visibility"] if draft else None
     if draft and draft["reply_to"] and not (reply_to or widest or draft["visibility"]):
-        return _AUDIENCES_WITHOUT_DEFAULT
+        return _list_audiences_without_default()
     return _list_audiences(
-        reply_to["visibility"] if reply_to else "public", widest or "public", is_locked
+        reply_to["visibility"] if reply_to else "public",
+        widest or "public",
+        is_locked,
+        settings.MEMBERS_ONLY,
     )
 
 
-@cache
-def _list_audiences(parent_visibility: str, widest: str, is_locked: bool) -> tuple[Audience, ...]:
+def _list_audiences_without_default() -> tuple[Audience, ...]:
+    """Builds the options for a draft reply whose parent is gone, so that its default is unknown.
+
+    The API refuses to save such a draft until the user chooses an audience.
+    """
+    return (
+        Audience("", _("Choose who can see it"), is_usual=True, is_wider=False),
+        *(_make_audience(visibility) for visibility in _AUDIENCE_LABELS),
+    )
+
+
+def _make_audience(visibility: str) -> Audience:
+    return Audience(
+        value=visibility,
+        name=str(_AUDIENCE_LABELS[visibility]),
+        is_usual=False,
+        is_wider=False,
+        visibility=visibility,
+        explanation=str(_AUDIENCE_EXPLANATIONS[visibility]),
+    )
+
+
+@memoize_by_language(256)
+def _list_audiences(
+    parent_visibility: str, widest: str, is_locked: bool, members_only: bool
+) -> tuple[Audience, ...]:
     """Builds the audience options, and marks the default option.
 
     A public or unlisted default option has an empty value, so that the tweets service can narrow
     the visibility if the account has been locked in the meantime. A tweet is never visible to more
-    people than its option's label says, even if `is_locked` is out of date.
+    people than its option's label says, even if `is_locked` is out of date. `members_only` is part
+    of the key, because it changes two labels.
     """
     rank = list(_AUDIENCE_LABELS).index
     default = narrowest(parent_visibility, widest, "followers" if is_locked else "public")
     is_private = rank(parent_visibility) >= rank("followers")
     return tuple(
-        Audience(
+        _make_audience(value)._replace(
             value="" if value == default and rank(value) < rank("followers") else value,
-            name=name,
             is_usual=value == default,
             is_wider=is_private and rank(value) < rank(parent_visibility),
-            visibility=value,
         )
-        for value, name in _AUDIENCE_LABELS.items()
+        for value in _AUDIENCE_LABELS
     )
 
 

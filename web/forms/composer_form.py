@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 
 import orjson
 from django.http import QueryDict
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import OUTAGES, Invalid, Malformed, NotFound, ServiceError, Unauthenticated
@@ -20,8 +21,6 @@ from web.forms.policies import read_policies
 from web.forms.polls import check_poll, read_poll
 from web.forms.recipients import Recipient
 from web.visitors import Defaults, Request, recall_defaults
-
-_CHECK_RECIPIENTS_MESSAGE = "not sent yet: check the To line"
 
 
 class Destination(NamedTuple):
@@ -78,7 +77,7 @@ def read_destination(request: Request) -> Destination:
     if not destination.to:
         # Called only as a check: it raises a more specific error if it finds no recipients.
         recipients.split_leading_names(form.get("content", ""), viewer_id)
-        raise Invalid.of_field("check", _CHECK_RECIPIENTS_MESSAGE)
+        raise Invalid.of_field("check", _("not sent yet: check the To line"))
     parent = _find_thread(destination.reply_to, may_be_gone=True)
     is_reply = parent and parent["tweet"]["user_id"] in (str(viewer_id), *destination.recipient_ids)
     return destination if is_reply else destination._replace(reply_to="")
@@ -184,7 +183,7 @@ def _read_hidden_attributes(form: QueryDict) -> Json:
     with suppress(orjson.JSONDecodeError):
         if isinstance(values := orjson.loads(form.get("unshown") or "{}"), dict):
             return {name: value for name, value in values.items() if name in ATTRIBUTE_FIELDS}
-    raise Malformed.of_field("unshown", "must be a JSON object")
+    raise Malformed.of_field("unshown", _("must be a JSON object"))
 
 
 def _find_thread(tweet_id: str | None, may_be_gone: bool) -> ThreadPage | None:

@@ -4,12 +4,14 @@ from hashlib import sha256
 
 import orjson
 from django.http import QueryDict
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid
 from hydration.shapes import Json
 from operations.json_types import Tweet
 from tweets import operations as tweets
 from web.forms import uploading
+from web.pages.field_errors import name_problem
 
 
 def send_message(form: QueryDict, recipient_ids: list[str], attachments: list[Json]) -> Tweet:
@@ -17,7 +19,7 @@ def send_message(form: QueryDict, recipient_ids: list[str], attachments: list[Js
     uploading.save_alt_texts(attachments)
     content = form.get("content", "").replace("\r\n", "\n").strip()
     if not content and not attachments:
-        raise Invalid("write a message, or add a picture")
+        raise Invalid(_("write a message, or add a picture"))
     options: Json = {"recipient_ids": recipient_ids}
     if attachments:
         options |= {
@@ -29,8 +31,8 @@ def send_message(form: QueryDict, recipient_ids: list[str], attachments: list[Js
         tweet = tweets.post(content, idempotency_key=key or None, **options)["tweet"]
     except Invalid as error:
         if "content" in error.fields:
-            raise Invalid(f"the message {error.fields['content'][0]}") from error
+            raise Invalid(name_problem(_("the message"), error.fields["content"][0])) from error
         if any(field.startswith("recipient_ids[") for field in error.fields):
-            raise Invalid("somebody in this chat can't get your messages now") from error
+            raise Invalid(_("somebody in this chat can't get your messages now")) from error
         raise
     return tweet

@@ -5,6 +5,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from zoneinfo import ZoneInfo
 
+from django.utils.translation import gettext as _
+
 from common.errors import ServiceError
 from common.times import parse_time
 from hydration.shapes import Json
@@ -43,7 +45,7 @@ def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, UserSummary]) -> J
     to = recipients.from_ids(draft["recipient_ids"] or (), users)
     if failure:
         failure = recipients.explain_refusal(failure, to) or _explain(
-            failure, is_thread=len(posts) > 1
+            _translate_failure(failure), is_thread=len(posts) > 1
         )
     return draft | {
         "page": draft_url(draft),
@@ -51,8 +53,14 @@ def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, UserSummary]) -> J
         "local_time": time and parse_time(time).astimezone(zone),
         "failure": failure,
         "to": to,
-        "noun": "message" if to else "post",
     }
+
+
+def _translate_failure(failure: str) -> str:
+    """Translates a stored failure, which is English, but keeps the field's name before it."""
+    field = _FIELD_PATTERN.match(failure)
+    prefix = field[0] if field else ""
+    return prefix + _(failure.removeprefix(prefix))
 
 
 def draft_url(draft: Json) -> str:
@@ -95,5 +103,9 @@ def _explain(problem: str, *, is_thread: bool) -> str:
     field = _FIELD_PATTERN.match(problem)
     if field is None:
         return reword(problem)
-    prefix = f"in part {int(field['index']) + 1}, " if is_thread and field["index"] else ""
-    return prefix + reword(describe_problem(field["name"], problem[field.end() :]))
+    sentence = reword(describe_problem(field["name"], problem[field.end() :]))
+    if not (is_thread and field["index"]):
+        return sentence
+    values = {"number": int(field["index"]) + 1, "problem": sentence}
+    # Translators: The problem is a sentence about this post of a thread.
+    return _("in part %(number)s, %(problem)s") % values

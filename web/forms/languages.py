@@ -1,25 +1,27 @@
 """The language of a new tweet. The browser remembers the last choice in a cookie."""
 
 import re
-from functools import lru_cache
+import unicodedata
 
 from django.conf.global_settings import LANGUAGES
 from django.http import HttpRequest, HttpResponse
 from django.utils.html import format_html_join
 from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop, pgettext
 
+from common.languages import memoize_by_language
 from web.visitors import COOKIE_LIFETIME, TWEET_LANGUAGE_COOKIE
 
 # Django's languages without their regional variants, plus major languages that Django lacks.
-_UNSORTED_NAMES = {code: name for code, name in LANGUAGES if "-" not in code} | {
-    "am": "Amharic",
-    "gu": "Gujarati",
-    "ha": "Hausa",
-    "tl": "Tagalog",
-    "yo": "Yoruba",
-    "zh": "Chinese",
+_NAMES = {code: name for code, name in LANGUAGES if "-" not in code} | {
+    "am": gettext_noop("Amharic"),
+    "gu": gettext_noop("Gujarati"),
+    "ha": gettext_noop("Hausa"),
+    "tl": gettext_noop("Tagalog"),
+    "yo": gettext_noop("Yoruba"),
+    "zh": gettext_noop("Chinese"),
 }
-_NAMES = dict(sorted(_UNSORTED_NAMES.items(), key=lambda pair: pair[1])) | {"": "Other"}
 _CODE_END = re.compile("[-,;]")
 
 
@@ -48,7 +50,7 @@ def remember(response: HttpResponse, code: str) -> None:
     )
 
 
-@lru_cache(256)
+@memoize_by_language(256)
 def render_options(selected_code: str, browser_code: str) -> SafeString:
     """Renders the menu. The composer folds it away while the `data-usual` option is selected."""
     rows = (
@@ -58,6 +60,13 @@ def render_options(selected_code: str, browser_code: str) -> SafeString:
             " selected" if code == selected_code else "",
             name,
         )
-        for code, name in _NAMES.items()
+        for code, name in _list_choices()
     )
     return format_html_join("", '<option{} value="{}"{}>{}</option>', rows)
+
+
+def _list_choices() -> list[tuple[str, str]]:
+    """Returns each code with its translated name. The order ignores case and accents."""
+    choices = [(code, _(name)) for code, name in _NAMES.items()]
+    choices.sort(key=lambda choice: unicodedata.normalize("NFKD", choice[1].casefold()))
+    return [*choices, ("", pgettext("language", "Other"))]

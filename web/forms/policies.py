@@ -1,13 +1,14 @@
 """The form fields for who may reply and quote."""
 
 from collections.abc import Mapping
-from functools import cache
 from typing import Any
 
 from django.conf import settings
 from django.template.loader import render_to_string
+from django.utils.translation import gettext_lazy
 from markupsafe import Markup
 
+from common.languages import memoize_by_language
 from grpc_services.domain.constants import EVERYONE
 from web.display.audiences import PUBLIC_LABEL
 from web.visitors import Defaults
@@ -15,11 +16,15 @@ from web.visitors import Defaults
 POLICY_LABELS = {
     "reply_policy": {
         "everyone": PUBLIC_LABEL,
-        "followers": "Followers and people I mention",
-        "following": "People I follow or mention",
-        "mentioned": "Only people I mention",
+        "followers": gettext_lazy("Followers and people I mention"),
+        "following": gettext_lazy("People I follow or mention"),
+        "mentioned": gettext_lazy("Only people I mention"),
     },
-    "quote_policy": {"everyone": PUBLIC_LABEL, "followers": "My followers", "nobody": "Only me"},
+    "quote_policy": {
+        "everyone": PUBLIC_LABEL,
+        "followers": gettext_lazy("My followers"),
+        "nobody": gettext_lazy("Only me"),
+    },
 }
 
 
@@ -44,7 +49,7 @@ def render_policy_fields(
     return _render(selections, default_policies, settings.MEMBERS_ONLY)
 
 
-@cache
+@memoize_by_language(1024)
 def _render(
     selections: tuple[tuple[str, str], ...],
     defaults: tuple[tuple[str, str], ...],

@@ -4,6 +4,8 @@ from collections.abc import Mapping
 from typing import Any, Final, NamedTuple
 
 from django.conf import settings
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from common.errors import Invalid
 from grpc_services.domain.constants import MAX_POLL_OPTIONS, MIN_POLL_OPTIONS
@@ -39,11 +41,16 @@ def read_poll(form: Mapping[str, Any]) -> Json | None:
 def check_poll(poll: Json | None) -> None:
     """Rejects the usual mistakes, with friendlier messages than the API's."""
     if poll and len(poll["options"]) < MIN_POLL_OPTIONS:
-        raise Invalid.of_field("poll", f"a poll needs at least {MIN_POLL_OPTIONS} options")
+        problem = ngettext(
+            "a poll needs at least %(num)s option",
+            "a poll needs at least %(num)s options",
+            MIN_POLL_OPTIONS,
+        )
+        raise Invalid.of_field("poll", problem % {"num": MIN_POLL_OPTIONS})
     if poll and len(set(poll["options"])) < len(poll["options"]):
-        raise Invalid.of_field("poll", "the options of a poll must differ")
+        raise Invalid.of_field("poll", _("the options of a poll must differ"))
     if poll and poll.get("shows_voters") and poll["hide_totals"]:
-        raise Invalid.of_field("poll", "a poll that shows who voted cannot hide its results")
+        raise Invalid.of_field("poll", _("a poll that shows who voted cannot hide its results"))
 
 
 def editable_poll(tweet: Tweet) -> Json | None:

@@ -11,6 +11,8 @@ from contextlib import contextmanager
 from typing import NamedTuple
 
 from django.http import QueryDict
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from common.errors import Invalid
 from common.fediverse.handles import drop_own_host, find_mentioned_names, normalize_handle
@@ -40,7 +42,7 @@ class Recipient(NamedTuple):
 
     @property
     def name(self) -> str:
-        return f"@{self.username}" if self.username else "Unavailable account"
+        return f"@{self.username}" if self.username else _("Unavailable account")
 
 
 def from_ids(ids: Iterable[str], users: Mapping[str, UserSummary]) -> list[Recipient]:
@@ -113,13 +115,14 @@ def resolve_usernames(
     users = get_users_named(names)
     if unknown := [f"@{name}" for name in names if name.lower() not in users]:
         raise Invalid.of_field(
-            CHECKBOX_FIELD, f"nobody you can write to has the name {unknown[0][:50]}"
+            CHECKBOX_FIELD,
+            _("nobody you can write to has the name %(handle)s") % {"handle": unknown[0][:50]},
         )
     people = _without_viewer(
         (Recipient(user["id"], user["username"]) for user in users.values()), viewer_id
     )
     if names and not people:
-        raise Invalid.of_field(CHECKBOX_FIELD, "a message must be for somebody else")
+        raise Invalid.of_field(CHECKBOX_FIELD, _("a message must be for somebody else"))
     return people
 
 
@@ -133,7 +136,7 @@ def split_leading_names(
     leading = _LEADING_NAMES_PATTERN.match(content)
     assert leading  # the pattern also matches the empty string
     if not (people := resolve_usernames(leading[0], viewer_id, may_fetch=may_fetch)):
-        raise Invalid.of_field(CHECKBOX_FIELD, "add a name to the To line")
+        raise Invalid.of_field(CHECKBOX_FIELD, _("add a name to the To line"))
     return people, content[leading.end() :]
 
 
@@ -156,11 +159,16 @@ def explain_refusal(fields: str, people: Sequence[Recipient]) -> str | None:
     indexes = set(map(int, _RECIPIENT_FIELD_PATTERN.findall(fields)))
     refused = (recipient for index, recipient in enumerate(people) if index in indexes)
     names = ", ".join(
-        recipient.name if recipient.username else "an unavailable account" for recipient in refused
+        recipient.name if recipient.username else _("an unavailable account")
+        for recipient in refused
     )
     if not names:
         return None
-    return f"{names} cannot get this message. To go on without them, remove them from the To line"
+    # Translators: The value names one person or several.
+    text = _(
+        "%(names)s cannot get this message. To go on without them, remove them from the To line"
+    )
+    return text % {"names": names}
 
 
 def _without_viewer(people: Iterable[Recipient], viewer_id: int | None) -> list[Recipient]:
@@ -171,6 +179,9 @@ def _without_viewer(people: Iterable[Recipient], viewer_id: int | None) -> list[
 
 def _check_recipient_count(number: int) -> None:
     if number > MAX_RECIPIENTS:
-        raise Invalid.of_field(
-            CHECKBOX_FIELD, f"a message can have at most {MAX_RECIPIENTS} recipients"
+        problem = ngettext(
+            "a message can have at most %(num)s recipient",
+            "a message can have at most %(num)s recipients",
+            MAX_RECIPIENTS,
         )
+        raise Invalid.of_field(CHECKBOX_FIELD, problem % {"num": MAX_RECIPIENTS})

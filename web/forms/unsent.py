@@ -7,11 +7,13 @@ the text is too long for a cookie, it remains in the page, from which the user c
 from collections.abc import Callable
 from functools import wraps
 from typing import Any
+from urllib.parse import quote
 
 from django.contrib import messages
 from django.core import signing
 from django.http import HttpResponse, QueryDict
 from django.urls import is_valid_path
+from django.utils.translation import gettext as _
 
 from common.errors import ServiceError, TooMany, Unauthenticated
 from common.http import multipart
@@ -26,8 +28,6 @@ _MAX_COOKIE_BYTES = 2800  # by default nginx allows 4 kB for all headers of a re
 # Marks a saved form whose files were lost. The name of the clicked submit button is lost too, so
 # the composer shows such a form again instead of posting it.
 LOST_FILES_FIELD = "lost_files"
-_LOST_FILES_MESSAGE = "Your text is kept. Add your files and their descriptions again."
-_SESSION_ENDED_MESSAGE = "Your session has ended. Log in in another tab, then send this again."
 
 
 def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
@@ -36,7 +36,9 @@ def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
     @signed_in
     def signed_in_view(request: Request, **kwargs: Any) -> HttpResponse:
         if LOST_FILES_FIELD in request.saved_form and request.method != "POST":
-            messages.error(request, _LOST_FILES_MESSAGE)
+            messages.error(
+                request, _("Your text is kept. Add your files and their descriptions again.")
+            )
         return view(request, **kwargs)
 
     @wraps(view)
@@ -77,7 +79,7 @@ def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:
         request.form_path = request.path
         return _save_form(request, form, render_error(request, error))
     value = _dump(request, form)
-    reason = error.message if isinstance(error, TooMany) else "a part of the site is down"
+    reason = error.message if isinstance(error, TooMany) else _("a part of the site is down")
     status = 429 if isinstance(error, TooMany) else 503
     response = _render_unsent(request, form, status=status, reason=reason, is_kept=bool(value))
     return _set_cookie(response, value)
@@ -100,10 +102,11 @@ def _save_form(request: Request, form: QueryDict, response: HttpResponse) -> Htt
         return _set_cookie(response, value)
     # Respond with 403, because after a 401 the script would navigate away and lose the text.
     if is_partial(request):
-        response.status_code, response["X-Reason"] = 403, _SESSION_ENDED_MESSAGE
+        reason = _("Your session has ended. Log in in another tab, then send this again.")
+        response.status_code, response["X-Reason"] = 403, quote(reason, safe=" ,:;")
         return response
     page = _render_unsent(
-        request, form, status=403, reason="your session has ended", must_log_in=True
+        request, form, status=403, reason=_("your session has ended"), must_log_in=True
     )
     page.cookies = response.cookies
     return page

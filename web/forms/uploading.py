@@ -5,6 +5,8 @@ from hashlib import sha256
 from typing import Any
 
 from django.http import QueryDict
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.limits.media import MAX_PER_TWEET
@@ -12,6 +14,7 @@ from common.storage import uploads
 from hydration.shapes import Json
 from media import operations as media
 from operations.json_types import Upload
+from web.pages.field_errors import name_problem
 from web.visitors import Request
 
 _FILE_FIELD_NUMBERS = range(1, MAX_PER_TWEET + 1)
@@ -43,7 +46,7 @@ def upload_file(file: Any, **options: Any) -> Upload:
     except Invalid as error:
         if "file" not in error.fields:
             raise
-        raise Invalid(f"the file {error.fields['file'][0]}") from error
+        raise Invalid(name_problem(_("the file"), error.fields["file"][0])) from error
     return upload
 
 
@@ -53,7 +56,12 @@ def list_attachments(form: QueryDict) -> list[Json]:
     removed = form.getlist("media_removed")
     attachments = [{"id": id, "alt": _clean(alt)} for id, alt in pairs if id not in removed]
     if len(attachments) > MAX_PER_TWEET:
-        raise Invalid(f"a post has at most {MAX_PER_TWEET} pictures")
+        problem = ngettext(
+            "a post has at most %(num)s picture",
+            "a post has at most %(num)s pictures",
+            MAX_PER_TWEET,
+        )
+        raise Invalid(problem % {"num": MAX_PER_TWEET})
     return attachments
 
 
@@ -72,7 +80,8 @@ def upload_files(request: Request) -> UploadedFiles:
         except Unauthenticated:
             raise
         except ServiceError as error:
-            errors.append(type(error)(f"“{file.name}”: {error.message}"))
+            values = {"file": file.name, "problem": error.message}
+            errors.append(type(error)(_("“%(file)s”: %(problem)s") % values))
         else:
             attachments.append({"id": upload["id"], "alt": alt})
     return UploadedFiles(attachments, errors)
@@ -84,11 +93,15 @@ def save_alt_texts(attachments: list[Json]) -> None:
         try:
             upload = media.get_media(attachment["id"])["media"]
         except NotFound:
-            raise Invalid(f"picture {number} has expired: remove it, and add it again") from None
+            problem = _("picture %(number)s has expired: remove it, and add it again")
+            raise Invalid(problem % {"number": number}) from None
         if upload["state"] == "failed":
-            raise Invalid(upload["error"] or "")
+            stored_problem = upload["error"] or ""
+            raise Invalid(_(stored_problem))
         if upload["state"] == "processing":
-            raise Invalid("your video or GIF is still being processed: send this again in a moment")
+            raise Invalid(
+                _("your video or GIF is still being processed: send this again in a moment")
+            )
         if (upload["alt"] or "") != attachment["alt"]:
             media.update_media(attachment["id"], alt=attachment["alt"])
 

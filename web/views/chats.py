@@ -6,6 +6,7 @@ from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import NotFound
@@ -68,10 +69,10 @@ def change(request: Request, chat_id: int, action: str) -> HttpResponse:
     chat as read again.
     """
     if action not in _CHANGES:
-        raise NotFound("there is no such page")
+        raise NotFound(_("there is no such page"))
     tweets.change_conversation(str(chat_id), **_CHANGES[action])
     if action == "hide":
-        messages.success(request, "The chat is hidden until its next message.")
+        messages.success(request, _("The chat is hidden until its next message."))
     if action in ("hide", "unread"):
         return redirect("/messages")
     return redirect_back(request, f"/messages/{chat_id}")

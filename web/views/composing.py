@@ -8,6 +8,7 @@ from django.conf import settings
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
 from django.template.loader import render_to_string
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
@@ -74,7 +75,8 @@ def lengths(request: Request) -> HttpResponse:
     """
     words = request.POST.get("words", "")
     if len(words) > MAX_CHARACTERS:
-        raise Invalid(f"words: must be at most {MAX_CHARACTERS} characters long")
+        problem = _("must be at most %(limit)s characters long") % {"limit": MAX_CHARACTERS}
+        raise Invalid(f"words: {problem}")
     return JsonResponse({"lengths": [measure(word) for word in words.split(" ")]})
 
 

@@ -12,6 +12,8 @@ import orjson
 from django.contrib import messages
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, gettext_noop
 
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
@@ -45,11 +47,11 @@ _NEW_POST = "new"
 _OPENED_PATTERN = re.compile(_NEW_POST + "|[0-9a-f]{12}")
 # A new post copies these fields from the previous post.
 _INHERITED_FIELDS = ("content_warning", "language", "quote_policy")
-_EMPTY_MESSAGE = "write something first"
-_GONE_MESSAGE = (
+_EMPTY_MESSAGE = gettext_noop("write something first")
+_GONE_MESSAGE = gettext_lazy(
     "That draft has been posted or deleted meanwhile. Your text is kept in this new one."
 )
-_CONFLICT_MESSAGE = (
+_CONFLICT_MESSAGE = gettext_lazy(
     "This draft was changed elsewhere. Both versions are kept: remove the one you don't want."
 )
 
@@ -99,7 +101,7 @@ def start_draft(request: Request, post: Json, destination: Destination) -> HttpR
 
 def _create(form: QueryDict, post: Json, destination: Destination) -> Json:
     if _is_blank(post):
-        raise Invalid(_EMPTY_MESSAGE)
+        raise Invalid(_(_EMPTY_MESSAGE))
     with explaining_errors(is_thread=False):
         draft: Json = tweets.save_draft(
             parts=[post],
@@ -130,7 +132,7 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
         *after,
     ]
     if not new_posts:
-        raise Invalid(_EMPTY_MESSAGE)
+        raise Invalid(_(_EMPTY_MESSAGE))
 
     # The form of each post shows the thread's reply policy, which only the first post stores.
     new_posts = list(map(_without_reply_policy, new_posts))
@@ -151,7 +153,7 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
 
     if not (replaces or is_new):
         if submitted_posts:
-            messages.error(request, _CONFLICT_MESSAGE)
+            messages.error(request, str(_CONFLICT_MESSAGE))
         return redirect(f"{draft_url(draft)}?part={index}")
     action = form.get("do") or form.get("usual", "")
     if action == "post":
@@ -190,7 +192,7 @@ def _handle_missing_draft(
     if _is_blank(post):
         return redirect("/drafts")
     draft = _create(request.POST, post, destination)
-    messages.error(request, _GONE_MESSAGE)
+    messages.error(request, str(_GONE_MESSAGE))
     return redirect(draft_url(draft))
 
 
@@ -246,7 +248,7 @@ def _render_draft(
         "autosave": f"{draft['id']}-{_read_post_index(form, MAX_THREAD_POSTS)}-{opened}",
     }
     if index:
-        context["label"] = "Continue your thread"
+        context["label"] = _("Continue your thread")
     return render_page(request, "draft.html", status=status, **context)
 
 

@@ -9,6 +9,7 @@ from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.errors import NotFound, ServiceError, Unauthenticated
 from common.times import format_time, parse_time
@@ -54,7 +55,7 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
     def save() -> HttpResponse:
         if "cancel" in form:
             tweets.change_draft(draft_id, scheduled_at="")
-            messages.success(request, "It is a draft again, and won't be posted.")
+            messages.success(request, _("It is a draft again, and won't be posted."))
             return redirect("/drafts")
         if lacks_recipients(draft):
             return _ask_for_recipients(request, draft)
@@ -66,13 +67,13 @@ def schedule(request: Request, draft_id: str) -> HttpResponse:
         ):
             tweets.change_draft(draft_id, scheduled_at=format_time(moment))
         if sso_expiry and moment >= parse_time(sso_expiry):
-            messages.warning(
-                request,
-                f"It is scheduled, but your log-in with {settings.OIDC_NAME} expires before then. "
-                "Renew it when Home reminds you, or this post stays a draft.",
+            warning = _(
+                "It is scheduled, but your log-in with %(provider)s expires before then. "
+                "Renew it when Home reminds you, or this post stays a draft."
             )
+            messages.warning(request, warning % {"provider": settings.OIDC_NAME})
         else:
-            messages.success(request, "It is scheduled.")
+            messages.success(request, _("It is scheduled."))
         response = redirect("/drafts/scheduled")
         zones.remember(response, form["zone"])
         return response
@@ -99,7 +100,7 @@ def delete(request: Request, draft_id: str) -> HttpResponse:
 
     def save() -> HttpResponse:
         tweets.delete_draft(draft_id)
-        messages.success(request, "It is deleted.")
+        messages.success(request, _("It is deleted."))
         return redirect(draft_list_url(draft))
 
     return handle_form(request, "draft_delete.html", save, draft=draft, back=draft_list_url(draft))
@@ -114,7 +115,7 @@ def post_now(request: Request, draft_id: str) -> HttpResponse:
     try:
         return publish(request, draft_id, key=f"post draft {draft_id}")
     except NotFound:
-        messages.error(request, "This draft has already been posted or deleted.")
+        messages.error(request, _("This draft has already been posted or deleted."))
         return redirect("/drafts")
 
 
@@ -137,7 +138,7 @@ def publish(
             [by_id.get(recipient.id, recipient) for recipient in draft["to"]],
         )
         reason = refusal or explain(error, is_thread=len(draft["parts"]) > 1)
-        messages.error(request, f"Saved, but not posted: {reason}.")
+        messages.error(request, _("Saved, but not posted: %(reason)s.") % {"reason": reason})
         return redirect(f"/drafts/{draft_id}?part={find_post_index(error)}")
     # On a repeated request, the list is empty if the tweets have been deleted in the meantime.
     return redirect(chat_or_tweet_url(new_tweets[0]) if new_tweets else "/home")
@@ -149,5 +150,5 @@ def _fetch_mentioned(draft: Json) -> None:
 
 
 def _ask_for_recipients(request: Request, draft: Json) -> HttpResponse:
-    messages.error(request, "Check the To line of this message first.")
+    messages.error(request, _("Check the To line of this message first."))
     return redirect(draft_url(draft))

@@ -5,6 +5,7 @@ from typing import Any
 from django.conf import settings
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import operations as accounts
 from common.errors import Invalid
@@ -23,7 +24,11 @@ from web.pages.rendering import is_partial, render_page
 from web.views.timelines import render_tweets
 from web.visitors import Request
 
-_TABS = ("top", "newest", "people")
+_TABS = {
+    "top": pgettext_lazy("search results", "Top"),
+    "newest": gettext_lazy("Newest"),
+    "people": gettext_lazy("People"),
+}
 _MAX_NAME_LENGTH = 50
 # `times.js` stores the browser's time zone in this cookie, so that dates in a search match the
 # dates shown on tweets.

@@ -3,6 +3,7 @@
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.http.query_flags import QUERY_TRUE
@@ -111,7 +112,9 @@ def delete(request: Request, list_id: int) -> HttpResponse:
 
     def save() -> HttpResponse:
         accounts.delete_list(people_list["id"])
-        messages.success(request, f"You deleted the list “{people_list['name']}”.")
+        messages.success(
+            request, _("You deleted the list “%(name)s”.") % {"name": people_list["name"]}
+        )
         return redirect("/lists")
 
     return handle_form(request, "list_delete.html", save, list=people_list, back=f"/l/{list_id}")
@@ -133,7 +136,7 @@ def choose_for_user(request: Request, name: str) -> HttpResponse:
             accounts.add_member(list_id, user["id"])
         if new_name:
             accounts.add_member(accounts.create_list(new_name)["list"]["id"], user["id"])
-        messages.success(request, "Your lists are saved.")
+        messages.success(request, _("Your lists are saved."))
         return redirect(f"/@{user['username']}")
 
     context = {"user": user, "lists": _read_lists(), "chosen": chosen_ids, "typed": new_name}

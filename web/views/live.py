@@ -1,5 +1,6 @@
 from django.conf import settings
 from django.http import HttpResponse, JsonResponse
+from django.utils.translation import gettext as _
 from rest_framework_simplejwt.exceptions import InvalidToken
 
 from common.errors import Unauthenticated
@@ -22,4 +23,4 @@ def ticket(request: Request) -> HttpResponse:
     try:
         return JsonResponse({"ticket": tickets.issue(request.token)})
     except InvalidToken:
-        raise Unauthenticated("the session has ended") from None
+        raise Unauthenticated(_("the session has ended")) from None

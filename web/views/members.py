@@ -1,6 +1,7 @@
 """The list of a members-only site's members."""
 
 from django.http import HttpResponse
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.http.pagination import MAX_LIMIT
@@ -18,8 +19,8 @@ def members(request: Request) -> HttpResponse:
         "people_part.html",
         cursor=listing["next"],
         users=listing["users"],
-        title="Members",
-        empty_text="Nobody here wants to be listed.",
+        title=_("Members"),
+        empty_text=_("Nobody here wants to be listed."),
         back="/home",
         kind="members",
     )

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from accounts import operations as accounts
 from common.errors import Invalid, NotFound, ServiceError, TooMany, Unauthenticated, Unavailable
@@ -94,7 +96,10 @@ def send(request: Request) -> HttpResponse:
 
 def _get_user_ids(names: Sequence[str]) -> set[str]:
     if len(names) > MAX_RECIPIENTS:
-        raise Invalid(f"Choose at most {MAX_RECIPIENTS} people.")
+        problem = ngettext(
+            "Choose at most %(num)s person.", "Choose at most %(num)s people.", MAX_RECIPIENTS
+        )
+        raise Invalid(problem % {"num": MAX_RECIPIENTS})
     names = [normalize_handle(name) or name for name in names]
     fetch_remote_people(names)
     visible_users = get_users_named(names)
@@ -105,11 +110,14 @@ def _get_user_ids(names: Sequence[str]) -> set[str]:
         except NotFound:
             if not normalize_handle(name):
                 raise
-            raise Invalid(f"@{name} was not found. Check the handle, or try again later.") from None
+            problem = _("@%(name)s was not found. Check the handle, or try again later.")
+            raise Invalid(problem % {"name": name}) from None
         if user["relation"]["blocking"]:
-            raise Invalid(f"You block @{user['username']}. Unblock them to write a message.")
+            problem = _("You block @%(name)s. Unblock them to write a message.")
+            raise Invalid(problem % {"name": user["username"]})
         if user["relation"].get("domain_blocking"):
-            raise Invalid(f"You block the server of @{user['username']}. Unblock it to write.")
+            problem = _("You block the server of @%(name)s. Unblock it to write.")
+            raise Invalid(problem % {"name": user["username"]})
         user_ids.add(user["id"])
     return user_ids
 

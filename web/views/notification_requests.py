@@ -5,6 +5,8 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from common.errors import NotFound
 from common.http.query_flags import QUERY_TRUE
@@ -19,22 +21,38 @@ from web.visitors import Request
 _LIST_URL = "/notifications/requests"
 # The label and the explanation of each rule.
 _RULES = {
-    "not_following": ("People you don't follow", ""),
+    "not_following": (gettext_lazy("People you don't follow"), ""),
     "not_followers": (
-        "People who don't follow you",
-        "Also those who have followed you for less than three days.",
+        gettext_lazy("People who don't follow you"),
+        gettext_lazy("Also those who have followed you for less than three days."),
     ),
-    "new_accounts": ("New accounts", "They are under 30 days old, and you don't follow them."),
+    "new_accounts": (
+        gettext_lazy("New accounts"),
+        gettext_lazy("They are under 30 days old, and you don't follow them."),
+    ),
     "messages": (
-        "Direct messages from strangers",
-        "You neither follow them nor have written to them. Their chats still appear in Messages.",
+        gettext_lazy("Direct messages from strangers"),
+        gettext_lazy(
+            "You neither follow them nor have written to them. "
+            "Their chats still appear in Messages."
+        ),
     ),
-    "limited_accounts": ("Accounts that moderators have hidden", "Unless you follow them."),
+    "limited_accounts": (
+        gettext_lazy("Accounts that moderators have hidden"),
+        gettext_lazy("Unless you follow them."),
+    ),
 }
-_VERDICT_LABELS = {"show": "Notify me", "hold": "Let them wait", "drop": "Discard them"}
+_VERDICT_LABELS = {
+    "show": gettext_lazy("Notify me"),
+    "hold": gettext_lazy("Let them wait"),
+    "drop": gettext_lazy("Discard them"),
+}
 _DECISIONS = {
-    "accept": (notifications.accept_requests, "Their notifications are in your list."),
-    "dismiss": (notifications.dismiss_requests, "Their notifications are deleted."),
+    "accept": (
+        notifications.accept_requests,
+        gettext_lazy("Their notifications are in your list."),
+    ),
+    "dismiss": (notifications.dismiss_requests, gettext_lazy("Their notifications are deleted.")),
 }
 
 
@@ -44,7 +62,7 @@ def policy(request: Request) -> HttpResponse:
 
     def save() -> HttpResponse:
         notifications.change_policy(**changes)
-        messages.success(request, "Your filter is saved.")
+        messages.success(request, _("Your filter is saved."))
         return redirect(request.path)
 
     values = notifications.get_policy()["policy"] | changes
@@ -91,10 +109,10 @@ def held_notifications(request: Request, request_id: int) -> HttpResponse:
 @signed_in
 def decide(request: Request, request_id: int, action: str) -> HttpResponse:
     if action not in _DECISIONS:
-        raise NotFound("there is no such page")
+        raise NotFound(_("there is no such page"))
     operation, message = _DECISIONS[action]
     if operation([str(request_id)])["answered"]:
-        messages.success(request, message)
+        messages.success(request, str(message))
     return redirect_back(request, _LIST_URL)
 
 
@@ -104,7 +122,7 @@ def dismiss_all(request: Request, request_id: int) -> HttpResponse:
 
     def save() -> HttpResponse:
         notifications.dismiss_all_requests(str(request_id))
-        messages.success(request, "The requests are dismissed.")
+        messages.success(request, _("The requests are dismissed."))
         return redirect(_LIST_URL)
 
     return handle_form(request, "notification_requests_dismiss.html", save, back=_LIST_URL)

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Callable
 
 from django.http import HttpResponse
+from django.utils.translation import gettext as _
 
 from common.errors import Conflict, Invalid
 from common.http.pagination import MAX_LIMIT
@@ -22,9 +23,9 @@ def vote(request: Request, tweet_id: str) -> HttpResponse:
         choices = _read_choices(request, tweet_id)
         round = int(request.GET["round"]) if "round" in request.GET else None
     except ValueError:
-        raise Invalid("the vote is unreadable; load the page again") from None
+        raise Invalid(_("the vote is unreadable; load the page again")) from None
     if not choices:
-        raise Invalid("choose at least one option")
+        raise Invalid(_("choose at least one option"))
     was_warned = "named" in request.GET
     return _change_vote(
         request, tweet_id, lambda: tweets.vote(tweet_id, choices, round, shows_voters=was_warned)

@@ -8,9 +8,11 @@ from typing import Any, cast
 
 from django.http import HttpResponse
 from django.shortcuts import redirect
+from django.utils.translation import gettext_lazy
 
 from common.errors import NotFound, no_such
 from common.ids import possible_tweet_ids
+from common.languages import current_language
 from operations.json_types import Tweet
 from operations.responses import ThreadPage
 from tweets import operations as tweets
@@ -25,7 +27,11 @@ from web.pages.rendering import is_partial, render_list
 from web.templating import tweet_url
 from web.visitors import Request
 
-_SORT_LABELS = {"oldest": "Oldest", "newest": "Newest", "top": "Most liked"}
+_SORT_LABELS = {
+    "oldest": gettext_lazy("Oldest"),
+    "newest": gettext_lazy("Newest"),
+    "top": gettext_lazy("Most liked"),
+}
 _REPLY_DEPTH = 3
 # The number of direct replies on the first page, and after "Show more replies". Expanding a branch
 # of nested replies reloads it from its first reply, so the second number must exceed the number of
@@ -83,7 +89,7 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
         tweet=tweet,
         ancestors=list(_mark_gaps(ancestors, tweet)),
         earlier_url=tweet_url(top_ancestor) if response["ancestors_more"] and top_ancestor else "",
-        card=partial(_render_in_thread, tweet, viewer_id=viewer_id),
+        card=partial(_render_in_thread, tweet, viewer_id=viewer_id, language=current_language()),
         parts=continuation,
         replies=replies,
         more=response.get("more", 0),
@@ -122,7 +128,12 @@ def _get_thread(tweet_id: str, **arguments: Any) -> ThreadPage:
 
 
 def _render_in_thread(
-    main_tweet: Tweet, tweet: Tweet, *, viewer_id: int | None, placement: str = "thread"
+    main_tweet: Tweet,
+    tweet: Tweet,
+    *,
+    viewer_id: int | None,
+    language: str,
+    placement: str = "thread",
 ) -> str:
     """Renders a card. If the main tweet is read-only, so are all messages of the same chat."""
     if (
@@ -130,7 +141,7 @@ def _render_in_thread(
         and tweet.get("conversation_id") == main_tweet["conversation_id"]
     ):
         tweet = _as_read_only(tweet)
-    return render_card(tweet, viewer_id=viewer_id, placement=placement)
+    return render_card(tweet, viewer_id=viewer_id, placement=placement, language=language)
 
 
 def _split_continuation(replies: Iterable[Tweet], tweet: Tweet) -> tuple[list[Tweet], list[Tweet]]:

@@ -1,6 +1,7 @@
 """Receives uploads from the pages' scripts, which have a session but no API access token."""
 
 from django.http import HttpResponse, JsonResponse
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid
 from common.http.multipart import takes_files
@@ -14,7 +15,7 @@ from web.visitors import Request
 @signed_in
 def upload(request: Request) -> HttpResponse:
     if "file" not in request.FILES:
-        raise Invalid("choose a file")
+        raise Invalid(_("choose a file"))
     form = request.POST
     uploaded = upload_file(
         request.FILES["file"],
