@@ -19,6 +19,7 @@ from jinja2.ext import Extension
 from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
 from common.fediverse.handles import shorten_handle, shorten_host
+from common.field_errors import name_problem
 from common.languages import format_number, memoize_by_language
 from common.limits import media
 from common.site.profile import DEFAULT_DESCRIPTION
@@ -31,7 +32,7 @@ from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.display.content import external_link, render_content, render_text, render_unlinked
 from web.page_languages import is_machine_translated
-from web.pages.field_errors import describe_problem, name_problem
+from web.pages.field_errors import describe_problem
 from web.scripts import load_module
 from web.wording import reword
 

@@ -7,11 +7,11 @@ from django.http import QueryDict
 from django.utils.translation import gettext as _
 
 from common.errors import Invalid
+from common.field_errors import name_problem
 from hydration.shapes import Json
 from operations.json_types import Tweet
 from tweets import operations as tweets
 from web.forms import uploading
-from web.pages.field_errors import name_problem
 
 
 def send_message(form: QueryDict, recipient_ids: list[str], attachments: list[Json]) -> Tweet:

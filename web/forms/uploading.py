@@ -9,12 +9,12 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
+from common.field_errors import name_problem
 from common.limits.media import MAX_PER_TWEET
 from common.storage import uploads
 from hydration.shapes import Json
 from media import operations as media
 from operations.json_types import Upload
-from web.pages.field_errors import name_problem
 from web.visitors import Request
 
 _FILE_FIELD_NUMBERS = range(1, MAX_PER_TWEET + 1)

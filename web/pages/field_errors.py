@@ -2,10 +2,8 @@
 
 import re
 
-from common.field_errors import base_name, name_field, name_problem
+from common.field_errors import base_name, name_field
 from common.languages import ENGLISH, current_language
-
-__all__ = ["describe_problem", "name_problem"]
 
 # Most of these errors have no subject, as in "must not be empty". Others are whole sentences.
 _PREDICATE_PATTERN = re.compile(

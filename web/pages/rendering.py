@@ -17,7 +17,6 @@ from common.http.query_flags import QUERY_FALSE
 from common.languages import current_language
 from notifications import operations as notifications
 from web.identities import describe_provider
-from web.pages.field_errors import name_problem
 from web.visitors import (
     Request,
     had_unread_chats,
@@ -52,7 +51,6 @@ def render_page(
         "visitor": request.visitor,
         "page_language": current_language(),
         "page_languages": settings.LANGUAGES,
-        "name_problem": name_problem,
         "theme": theme if theme in _THEMES else "",
         "path": request.path,
         "full_path": request.get_full_path(),

@@ -9,6 +9,7 @@ from selectolax.lexbor import LexborHTMLParser
 from accounts.models import User
 from accounts.serializers.lists import ListBody
 from common.errors import Invalid, Malformed, Unavailable
+from common.field_errors import name_problem
 from common.http.pagination import PageQuery, validate_query
 from common.http.serializers import validate
 from common.languages import ENGLISH
@@ -20,7 +21,7 @@ from tests.support.languages import CODE, find_latin_words, translate
 from tests.unit.grpc.conftest import transport  # noqa: F401 a fixture
 from tests.unit.web.conftest import Visit
 from web.pages.errors import first_message
-from web.pages.field_errors import describe_problem, name_problem
+from web.pages.field_errors import describe_problem
 
 pytestmark = pytest.mark.usefixtures("generated_language")
 
