@@ -5,6 +5,7 @@ import re
 import sys
 from pathlib import Path
 
+from django.conf import settings
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
@@ -13,6 +14,9 @@ from mkdocs.structure.pages import Page
 sys.path.insert(0, str(Path(__file__).parents[1]))
 
 from web import help_pages
+
+if not settings.configured:
+    settings.configure(USE_I18N=False)  # the manual is English, and needs no other setting
 
 # These are the default settings, except that the site federates. Otherwise the manual would lack
 # the text on other servers and on moving.

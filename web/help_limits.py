@@ -11,21 +11,24 @@ from grpc_services.domain.constants import (
     MAX_RECIPIENTS,
 )
 
-LIMITS: dict[str, int | timedelta] = {
-    "archive_retention": periods.JOB_RETENTION,
+_DAY, _HOUR, _MINUTE = timedelta(days=1), timedelta(hours=1), timedelta(minutes=1)
+
+# A duration is a number, because its unit must agree with the sentence in other languages.
+LIMITS: dict[str, int] = {
+    "archive_days": periods.JOB_RETENTION // _DAY,
     "blocked_servers": counts.MAX_DOMAIN_BLOCKS,
-    "confirmation_lifetime": periods.CONFIRMATION_LIFETIME,
-    "deletion_delay": periods.AUTO_DELETION_DELAY,
-    "deletion_retries": periods.DURABLE_DELIVERY_LIFETIME,
+    "confirmation_minutes": periods.CONFIRMATION_LIFETIME // _MINUTE,
+    "deletion_delay_hours": periods.AUTO_DELETION_DELAY // _HOUR,
+    "deletion_retry_days": periods.DURABLE_DELIVERY_LIFETIME // _DAY,
     "link_length": length.LINK_WEIGHT,
     "lists": MAX_LISTS,
     "message_length": MAX_MESSAGE_LENGTH,
-    "moving_pause": periods.LOCAL_MOVE_PAUSE,
-    "notification_retention": periods.NOTIFICATION_RETENTION,
+    "moving_pause_days": periods.LOCAL_MOVE_PAUSE // _DAY,
+    "notification_days": periods.NOTIFICATION_RETENTION // _DAY,
     "old_accounts": counts.MAX_ALIASES,
     "passkeys": counts.MAX_PASSKEYS,
     "password_length": passwords.MIN_LENGTH,
-    "password_link_lifetime": periods.PASSWORD_LINK_LIFETIME,
+    "password_link_hours": periods.PASSWORD_LINK_LIFETIME // _HOUR,
     "picture_megabytes": media.MAX_IMAGE_BYTES // media.MEGABYTE,
     "pictures": media.MAX_PER_TWEET,
     "pinned_posts": counts.MAX_PINNED,
@@ -33,14 +36,14 @@ LIMITS: dict[str, int | timedelta] = {
     "push_devices": counts.MAX_SUBSCRIPTIONS,
     "push_length": counts.MAX_PUSH_BODY_LENGTH,
     "recipients": MAX_RECIPIENTS,
-    "former_email_retention": periods.FORMER_EMAIL_RETENTION,
+    "former_email_days": periods.FORMER_EMAIL_RETENTION // _DAY,
     "recovery_codes": counts.NUM_RECOVERY_CODES,
-    "remote_post_retention": periods.REMOTE_POST_RETENTION,
-    "renaming_pause": periods.RENAMING_PAUSE,
-    "report_retention": periods.REPORT_RETENTION,
-    "reset_link_lifetime": periods.RESET_LINK_LIFETIME,
+    "remote_post_days": periods.REMOTE_POST_RETENTION // _DAY,
+    "renaming_pause_days": periods.RENAMING_PAUSE // _DAY,
+    "report_days": periods.REPORT_RETENTION // _DAY,
+    "reset_link_hours": periods.RESET_LINK_LIFETIME // _HOUR,
     "thread_posts": length.MAX_THREAD_POSTS,
-    "unread_delay": periods.UNREAD_DELAY,
+    "unread_minutes": periods.UNREAD_DELAY // _MINUTE,
     "video_megabytes": media.MAX_VIDEO_BYTES // media.MEGABYTE,
     "video_seconds": media.MAX_VIDEO_SECONDS,
 }

@@ -1,45 +1,78 @@
-"""Renders the members' help, whose pages in `help/` are Markdown with Jinja.
-
-This module reads no settings, so that `deploy/manual.py` can use it without Django.
-"""
+"""Renders the members' help, whose pages in `help/` are Markdown with Jinja."""
 
 import re
 from dataclasses import dataclass
-from datetime import timedelta
-from functools import lru_cache
+from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
+from django.utils import translation
+from django.utils.functional import Promise
+from django.utils.translation import gettext_lazy
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markdown_it import MarkdownIt
+from markdown_it.token import Token
 
+from common.languages import format_number, in_english, memoize_by_language
 from web.help_limits import LIMITS
 
 FOLDER = Path(__file__).parent / "help"
 
 
 class Topic(NamedTuple):
-    title: str
+    title: Promise
     icon: str
-    summary: str
+    summary: Promise
 
 
 TOPICS = {
-    "getting-started": Topic("Getting started", "home", "Joining, first steps, your home screen"),
-    "writing": Topic("Writing", "pen", "Threads, pictures, polls, drafts and edits"),
-    "who-sees-what": Topic("Who sees what", "eye", "Audiences, followers, replies and quotes"),
-    "reading": Topic("Reading and searching", "search", "Home, lists, search operators and keys"),
-    "messages": Topic("Messages", "envelope", "Chats, and who else can read them"),
+    "getting-started": Topic(
+        gettext_lazy("Getting started"),
+        "home",
+        gettext_lazy("Joining, first steps, your home screen"),
+    ),
+    "writing": Topic(
+        gettext_lazy("Writing"), "pen", gettext_lazy("Threads, pictures, polls, drafts and edits")
+    ),
+    "who-sees-what": Topic(
+        gettext_lazy("Who sees what"),
+        "eye",
+        gettext_lazy("Audiences, followers, replies and quotes"),
+    ),
+    "reading": Topic(
+        gettext_lazy("Reading and searching"),
+        "search",
+        gettext_lazy("Home, lists, search operators and keys"),
+    ),
+    "messages": Topic(
+        gettext_lazy("Messages"), "envelope", gettext_lazy("Chats, and who else can read them")
+    ),
     "notifications": Topic(
-        "Notifications", "bell", "Pushes, e-mails, and the filter for strangers"
+        gettext_lazy("Notifications"),
+        "bell",
+        gettext_lazy("Pushes, e-mails, and the filter for strangers"),
     ),
     "blocking": Topic(
-        "Blocking, muting and reporting", "flag", "Unwanted people or words, appeals"
+        gettext_lazy("Blocking, muting and reporting"),
+        "flag",
+        gettext_lazy("Unwanted people or words, appeals"),
     ),
-    "logging-in": Topic("Logging in", "lock", "Lost access, two-step log-in and sessions"),
-    "apps": Topic("Phone apps", "link", "Connect an app, or remove one"),
-    "other-servers": Topic("Other servers", "people", "Talk with people on Mastodon and elsewhere"),
-    "your-data": Topic("Your data", "download", "Download, import or delete it"),
+    "logging-in": Topic(
+        gettext_lazy("Logging in"),
+        "lock",
+        gettext_lazy("Lost access, two-step log-in and sessions"),
+    ),
+    "apps": Topic(
+        gettext_lazy("Phone apps"), "link", gettext_lazy("Connect an app, or remove one")
+    ),
+    "other-servers": Topic(
+        gettext_lazy("Other servers"),
+        "people",
+        gettext_lazy("Talk with people on Mastodon and elsewhere"),
+    ),
+    "your-data": Topic(
+        gettext_lazy("Your data"), "download", gettext_lazy("Download, import or delete it")
+    ),
 }
 
 
@@ -72,56 +105,71 @@ def list_topics(*, federates: bool) -> dict[str, Topic]:
     return {name: topic for name, topic in TOPICS.items() if federates or name != "other-servers"}
 
 
-def _format_value(value: object) -> str:
-    """Formats each `{{ value }}` for Markdown. Character references keep a text from being markup.
-
-    Markdown does not decode them between backticks, so a page must not put a value there.
-    """
-    if isinstance(value, timedelta):
-        return _format_duration(value)
-    if isinstance(value, int):
-        return f"{value:,}"
-    return re.sub(r"[^\w ]|_|^ | $", lambda match: f"&#{ord(match[0])};", str(value))
-
-
-def _format_duration(duration: timedelta) -> str:
-    minutes = duration // timedelta(minutes=1)
-    if minutes % 60:
-        return f"{minutes} minutes"
-    if duration.days > 1 and not duration.seconds:
-        return f"{duration.days} days"
-    return "an hour" if minutes == 60 else f"{minutes // 60} hours"
-
-
 _jinja = Environment(
     loader=FileSystemLoader(FOLDER),
     undefined=StrictUndefined,
-    finalize=_format_value,
-    autoescape=False,  # noqa: S701 `_format_value` escapes more than HTML needs
+    extensions=["jinja2.ext.i18n"],
+    autoescape=False,  # noqa: S701 `_escape` escapes more than HTML needs
 )
+_jinja.install_gettext_translations(translation, newstyle=True)  # type: ignore[attr-defined]
 _markdown = MarkdownIt("commonmark", {"html": False, "xhtmlOut": False}).enable("table")
 
 
 def render_markdown(name: str, site: Site) -> str:
-    everyone = "Members" if site.members_only else "Everyone"
-    return _jinja.get_template(f"{name}.md").render(site=site, limits=LIMITS, everyone=everyone)
+    """Returns the page in the active language. Conditions read `site`, and texts flat values."""
+    texts = {"site_name": site.name, "host": site.host, "sso_name": site.sso_name}
+    numbers = LIMITS | {
+        "post_length": site.post_length,
+        "session_days": site.session_days,
+        "push_days": site.session_days - 1,
+        "sso_days": site.sso_days,
+    }
+    return _jinja.get_template(f"{name}.md").render(
+        site=site,
+        limits=LIMITS,  # for plurals
+        **{key: _escape(text) for key, text in texts.items()},
+        **{key: format_number(number) for key, number in numbers.items()},
+    )
 
 
-@lru_cache(4 * len(TOPICS))
+def _escape(text: str) -> str:
+    """Keeps a text from being markup, by character references.
+
+    Markdown does not decode them between backticks, so a page must not put a value there.
+    """
+    return re.sub(r"[^\w ]|_|^ | $", lambda match: f"&#{ord(match[0])};", text)
+
+
+@memoize_by_language(8 * len(TOPICS))
 def render(name: str, site: Site) -> Page:
-    """Returns safe HTML. Headings get the anchors that they have in the manual."""
-    _, _, body = render_markdown(name, site).partition("\n")
-    tokens = _markdown.parse(body)
+    """Returns safe HTML. In every language, headings get the anchors of the English manual."""
+    with in_english():
+        anchors = [_make_anchor(heading) for _, heading in _list_headings(_parse(name, site))]
+    tokens = _parse(name, site)
     sections = []
-    for index, token in enumerate(tokens):
-        if token.type == "heading_open":
-            heading = tokens[index + 1].content
-            anchor = re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")
-            token.attrSet("id", anchor)
-            if token.tag == "h2":
-                sections.append((anchor, heading))
+    for anchor, (token, heading) in zip(anchors, _list_headings(tokens), strict=False):
+        token.attrSet("id", anchor)
+        if token.tag == "h2":
+            sections.append((anchor, heading))
+    for token in tokens:
         for child in token.children or ():
             if child.type == "link_open":
                 url = re.sub(r"^([\w-]+)\.md", r"/help/\1", str(child.attrs["href"]))
                 child.attrSet("href", url)
     return Page(_markdown.renderer.render(tokens, _markdown.options, {}), tuple(sections))
+
+
+def _parse(name: str, site: Site) -> list[Token]:
+    _, _, body = render_markdown(name, site).partition("\n")
+    return _markdown.parse(body)
+
+
+def _list_headings(tokens: list[Token]) -> list[tuple[Token, str]]:
+    """Returns the opening token and the text of each heading."""
+    return [
+        (token, text.content) for token, text in pairwise(tokens) if token.type == "heading_open"
+    ]
+
+
+def _make_anchor(heading: str) -> str:
+    return re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-")

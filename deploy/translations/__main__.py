@@ -6,7 +6,13 @@ import sys
 from django.conf.locale import LANG_INFO
 from django.utils.translation import to_language, to_locale
 
-from deploy.translations import catalogues, faulty_entries, unmarked_errors, unmarked_words
+from deploy.translations import (
+    catalogues,
+    faulty_entries,
+    help_labels,
+    unmarked_errors,
+    unmarked_words,
+)
 
 
 def read_locale(code: str) -> str:
@@ -23,11 +29,10 @@ def main() -> None:
 
     if arguments.update:
         print(*catalogues.update([arguments.add] if arguments.add else []), sep="\n")
-    problems = [*faulty_entries.find_problems()]
+    problems = [*faulty_entries.find_problems(), *help_labels.find_problems()]
     if not arguments.update:
         problems += [*unmarked_words.find_problems(), *unmarked_errors.find_problems()]
-    sys.exit("
-".join(problems) or None)
+    sys.exit("\n".join(problems) or None)
 
 
 main()

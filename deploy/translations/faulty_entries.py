@@ -21,7 +21,7 @@ _FIXED_PIECES = {
     "links": re.compile(r"\]\([^)]*\)|%\(url\)s[\w/?=%()-]*|https?://[\w./-]*\w"),
 }
 # Outside values and tags, a translation has these only where its source does.
-_SPECIAL_TEXTS = ('"', "<", ">", "%%", "%", "{", "}", "\n")
+_SPECIAL_TEXTS = ('"', "<", ">", "%%", "%", "{", "}", "|", "\n")
 
 
 def find_problems() -> Iterator[str]:

@@ -5,6 +5,7 @@ from babel.messages import Message
 
 from deploy.translations import unmarked_words
 from deploy.translations.faulty_entries import check_entry
+from deploy.translations.help_labels import check_labels
 
 
 @pytest.mark.parametrize(
@@ -59,3 +60,14 @@ def test_words_outside_a_translation_are_found_in_the_admin_and_the_help() -> No
 
     assert list(unmarked_words.find_in_admin_page(admin_page)) == [(2, "No")]
     assert list(unmarked_words.find_in_help(help_page)) == [(3, "Vote.")]
+
+
+@pytest.mark.parametrize(
+    ("translation", "num_problems"),
+    [("Öffnen Sie *Einstellungen → Apps*.", 0), ("Öffnen Sie *Optionen → Apps*.", 1), ("", 0)],
+)
+def test_the_help_calls_a_label_as_the_site_does(translation: str, num_problems: int) -> None:
+    label = Message("Settings", "Einstellungen")
+    paragraph = Message("Open *Settings → Apps*.", translation, [("web/help/apps.md", 0)])
+
+    assert len(list(check_labels([label, paragraph]))) == num_problems

@@ -234,4 +234,6 @@ def test_a_site_without_passwords_explains_a_stolen_account(settings: Settings) 
 def test_every_file_is_a_topic_with_its_title() -> None:
     titles = {file.stem: file.read_text().partition("\n")[0] for file in FOLDER.iterdir()}
 
-    assert titles == {name: f"# {topic.title}" for name, topic in TOPICS.items()}
+    assert titles == {
+        name: f"# {{% trans %}}{topic.title}{{% endtrans %}}" for name, topic in TOPICS.items()
+    }
