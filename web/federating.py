@@ -30,6 +30,7 @@ def wants_activitypub(request: Request) -> bool:
 def redirect_to_actor(name: str) -> HttpResponse:
     user = accounts.get_user(name)["user"]
     if "url" in user:
+        # Only programs get this error.
         raise NotFound(_ONLY_A_COPY)
     return _redirect_server(user_uri(user["id"]))
 
@@ -41,6 +42,7 @@ def redirect_to_note(tweet_id: str) -> HttpResponse:
     except ServiceError:
         return _redirect_server(tweet_uri(tweet_id))
     if "url" in tweet:
+        # Only programs get this error.
         raise NotFound(_ONLY_A_COPY)
     return _redirect_server(tweet_uri(tweet["id"]))
 

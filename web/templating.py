@@ -7,7 +7,7 @@ from functools import cache, partial
 from typing import Any
 from urllib.parse import quote
 
-from django.template.defaultfilters import capfirst, pluralize, truncatechars
+from django.template.defaultfilters import capfirst, truncatechars
 from django.templatetags.static import static
 from django.utils.formats import date_format, number_format
 from django.utils.html import conditional_escape, format_html, format_html_join
@@ -113,7 +113,6 @@ def environment(**options: Any) -> Environment:
         "kind_label": gallery.kind_label,
         "lang": lang_attribute,
         "embeddable_media": gallery.embeddable_media,
-        "pluralize": pluralize,
         "preview": preview,
         "preview_html": render_preview,
         "excerpt_html": partial(render_preview, max_length=_EXCERPT_LENGTH),

@@ -12,6 +12,7 @@ from typing import TypeVar
 from django.conf import settings
 from django.db.models import Exists, Q, QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from accounts.mail import broadcast, dropped, pacing, texts
 from accounts.mail.delivery import Outcome
@@ -79,7 +80,7 @@ def check_mail_rate(*, email: str, username: str, ip_address: str | None) -> Non
     ):
         verdict = count(scope, owner) if owner is not None else None
         if verdict and verdict.wait:
-            raise TooMany("too many e-mails; try again later", retry_after=verdict.wait)
+            raise TooMany(_("too many e-mails; try again later"), retry_after=verdict.wait)
 
 
 def queue_mail(
@@ -115,6 +116,7 @@ def queue_unread_mail(kind: str, *, user_id: int, notification_id: int) -> None:
         if user is None or (last_mail and last_mail.notification_id >= notification_id):
             return
         if last_mail and last_mail.queued_at > now - _MIN_UNREAD_PAUSE:
+            # Only programs get this error.
             raise TooMany("the user has had such a mail within the last hour")
         LastUnreadMail(user_id=user_id, notification_id=notification_id, queued_at=now).save()
         queue_mail(kind, email=user.email, username=user.username, user_id=user_id)
@@ -162,7 +164,7 @@ def _send_in_turn(mail: QueuedMail, send: Callable[[], Outcome]) -> None:
     if not pacing.take_turn():
         return
     try:
-        _lease_and_send(mail, lambda _: send())
+        _lease_and_send(mail, lambda _mail: send())
     except QuotaExceeded:
         pacing.pause_for_quota()
         QueuedMail.objects.filter(pk=mail.pk).update(try_at=timezone.now() + _QUOTA_RETRY_DELAY)

@@ -17,6 +17,7 @@ _VERBATIM_TAGS = {"code", "kbd", "script", "style"}
 _FUNCTIONS = {"_", "gettext", "ngettext", "pgettext", "npgettext"}
 # Most strings in expressions are keys, classes or paths. Prose has a capital or several words.
 _PROSE = re.compile(r"^\W*[A-Z][a-z]+(?![\w-])|[a-z]+ [a-z]+ [a-z]+")
+_CLASS_BLOCK = re.compile(r"{% block \w+_class %}.*?{% endblock %}")
 _VALUE = "\u2026"  # stands for the output of an expression
 
 Problem = tuple[int, str]  # the line and the words
@@ -64,6 +65,7 @@ _jinja = Environment(extensions=["jinja2.ext.i18n"], autoescape=True)
 def _keep_literal_text(source: str) -> str:
     """Returns a Jinja2 template without its tags and translations. Lines keep their numbers."""
     pieces, is_translated = [], False
+    source = _CLASS_BLOCK.sub("", source)
     for _, kind, text in _jinja.lex(source):
         if kind == "name" and text in ("trans", "endtrans"):
             is_translated = text == "trans"

@@ -6,6 +6,7 @@ from typing import get_args
 from urllib.parse import urlsplit
 
 from django.conf import settings
+from django.utils.translation import gettext as _
 from rest_framework.serializers import ValidationError
 
 from common.http.serializers import FlagField, ListField, OptionField, StrictSerializer, TextField
@@ -42,22 +43,24 @@ class SubscriptionBody(ChoicesBody):
         except ValueError:
             host = None
         if not host:
-            raise ValidationError("must be an HTTPS URL without a user name or a fragment")
+            raise ValidationError(_("must be an HTTPS URL without a user name or a fragment"))
         is_reachable = port == _HTTPS_PORT or bool(settings.OUTGOING_ALLOW)
         with suppress(ValueError):  # raised if the host is not an IP address
             is_reachable = may_connect(host, port)
         if not is_reachable:
-            raise ValidationError("must be at a public address, on port 443")
+            raise ValidationError(_("must be at a public address, on port 443"))
         return text
 
     def validate_p256dh(self, text: str) -> str:
         try:
             return keys.to_text(keys.to_point(keys.from_point(keys.from_text(text))))
         except ValueError:
+            # Only programs get this error.
             raise ValidationError("must be a public key of the curve P-256, in Base64") from None
 
     def validate_auth(self, text: str) -> str:
         with suppress(ValueError):
             if len(secret := keys.from_text(text)) == _SECRET_BYTES:
                 return keys.to_text(secret)
+        # Only programs get this error.
         raise ValidationError(f"must be {_SECRET_BYTES} bytes in Base64")

@@ -16,7 +16,7 @@ from web.lookups import find_users
 from web.pages.field_errors import describe_problem
 from web.wording import reword
 
-_FIELD_PATTERN = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>\w*): ")
+_FIELD_PATTERN = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>[a-z_]*): ")
 
 
 def present(draft: Json, zone: ZoneInfo) -> Json:

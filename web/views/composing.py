@@ -11,6 +11,7 @@ from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
 
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
+from common.field_errors import name_field
 from common.http.multipart import takes_files
 from common.text.length import MAX_CHARACTERS, measure
 from hydration.shapes import Json
@@ -76,7 +77,7 @@ def lengths(request: Request) -> HttpResponse:
     words = request.POST.get("words", "")
     if len(words) > MAX_CHARACTERS:
         problem = _("must be at most %(limit)s characters long") % {"limit": MAX_CHARACTERS}
-        raise Invalid(f"words: {problem}")
+        raise Invalid(name_field("words", problem))
     return JsonResponse({"lengths": [measure(word) for word in words.split(" ")]})
 
 

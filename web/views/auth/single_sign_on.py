@@ -69,7 +69,7 @@ def begin(request: Request) -> HttpResponse:
                 **intent,
             )
     except Invalid as error:
-        return _start_over(request, error.message, intent)
+        return _start_over(request, translate_message(error), intent)
     response = redirect_to_step(request, step["url"], step["secret"])
     remember_intent(request, response, intent)
     return response
@@ -89,7 +89,7 @@ def callback(request: Request) -> HttpResponse:
             message = _("That page has expired. You are still logged in as @%(name)s.")
             messages.info(request, message % {"name": request.visitor.username})
             return redirect_within_site(request, intent.get("next"), "/home")
-        response = _start_over(request, error.message, intent)
+        response = _start_over(request, translate_message(error), intent)
         # A provider that refuses to ask again must lock nobody out. But if the person has only
         # cancelled, their next try must not enter the previous user's account.
         if query["error"] not in ("", "access_denied"):
@@ -170,7 +170,7 @@ def log_out_at_provider(request: Request) -> HttpResponse:
         with PROVIDER_SLOTS.take(_busy_error):
             url = accounts.get_sso_logout()["url"]
     except Invalid as error:
-        return _start_over(request, error.message, read_intent(request))
+        return _start_over(request, translate_message(error), read_intent(request))
     if not url:
         advice = _("to log out of %(provider)s, open its own site")
         return _start_over(request, advice % {"provider": settings.OIDC_NAME}, read_intent(request))

@@ -12,6 +12,7 @@ from django.http import HttpResponse
 from django.utils.feedgenerator import Rss201rev2Feed
 from django.utils.html import format_html, format_html_join
 from django.utils.text import Truncator
+from django.utils.translation import gettext as _
 from django.views.decorators.http import conditional_page
 
 from accounts import operations as accounts
@@ -73,7 +74,7 @@ def rss(request: Request, name: str) -> HttpResponse:
     _require_public_site()
     user = accounts.get_user(name)["user"]
     if "url" in user:
-        raise NotFound("people on other servers have no feed here")
+        raise NotFound(_("people on other servers have no feed here"))
     with _anonymously(request):
         items = tweets.list_public_of_user(user["id"], limit=_NUM_ITEMS)["tweets"]
     return _render_feed(
@@ -107,7 +108,7 @@ def hashtag_rss(request: Request, tag: str) -> HttpResponse:
 def _require_public_site() -> None:
     """Refuses members too, because a feed reader cannot log in."""
     if settings.MEMBERS_ONLY:
-        raise NotFound("a members-only site has no RSS feeds")
+        raise NotFound(_("a members-only site has no RSS feeds"))
 
 
 class _Feed(Rss201rev2Feed):

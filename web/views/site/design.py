@@ -7,6 +7,7 @@ from typing import cast
 from django.conf import settings
 from django.contrib.staticfiles import finders
 from django.http import HttpResponse
+from django.utils.translation import gettext as _
 
 from common.errors import NotFound
 from hydration.shapes import AUTHOR_EXAMPLE, RELATION_EXAMPLE, TWEET_EXAMPLE, USER_EXAMPLE, Json
@@ -26,7 +27,7 @@ _TEXT_WITH_HASHTAG = "Snow, at last. #winter"
 @page
 def design(request: Request) -> HttpResponse:
     if settings.IS_PRODUCTION:
-        raise NotFound("there is no such page")
+        raise NotFound(_("there is no such page"))
     return render_page(
         request,
         "design.html",
