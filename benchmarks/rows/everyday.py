@@ -7,6 +7,7 @@ pays the full cost of waking the workers.
 from collections.abc import Callable
 from contextlib import closing
 from functools import partial
+from itertools import product
 from typing import NamedTuple
 
 import httpx
@@ -18,11 +19,12 @@ from benchmarks.everyday.community import Community
 from benchmarks.everyday.installation import Installation, choose_database_url, install
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import Connection, request
-from benchmarks.samples import Sample
+from benchmarks.samples import CheckFailed, Sample
 from benchmarks.server_pids import POSTGRES, REDIS
 from benchmarks.testbed import BASELINE_SETTINGS, Testbed
 
 _READS_PER_ROUND, _WRITES_PER_ROUND = 96, 12
+_LANGUAGES = ("en", "de", "fr", "es")
 
 
 class _Site(NamedTuple):
@@ -52,13 +54,21 @@ def prepare(call: calls.Call, testbed: Testbed) -> Comparison:
 
 
 def prepare_memory(testbed: Testbed) -> Comparison:
-    process = testbed.share(_start).installation.process
-    return Comparison(ours=lambda: Sample(process.read_memory() / 1e6))
+    """Opens some pages in each language first, so that the site has loaded all catalogues."""
+    site = testbed.share(_start)
+    with httpx.Client(base_url=site.installation.url, timeout=60, trust_env=False) as client:
+        for language, path in product(_LANGUAGES, ("/home", "/settings", "/help/writing")):
+            headers = site.community.members[0].browser | {"Accept-Language": language}
+            if client.get(path, headers=headers).headers.get("Content-Language") != language:
+                raise CheckFailed(f"{path} is not in the language {language}")
+    return Comparison(ours=lambda: Sample(site.installation.process.read_memory() / 1e6))
 
 
 def _start(testbed: Testbed) -> _Site:
     """Starts and fills the site. It has its own database, but uses the benchmarks' Redis."""
-    installation = testbed.enter(install(choose_database_url(), settings.REDIS_NODES[0]))
+    installation = testbed.enter(
+        install(choose_database_url(), settings.REDIS_NODES[0], SITE_LANGUAGES=",".join(_LANGUAGES))
+    )
     client = httpx.Client(base_url=installation.url, timeout=60, trust_env=False)
     community = Community(testbed.enter(client))
     installation.wait_for_workers()

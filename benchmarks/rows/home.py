@@ -15,15 +15,16 @@ from benchmarks.rows.feed import PAGE_SIZE, READER_COUNT
 from benchmarks.samples import CheckFailed, Measure, Sample
 from benchmarks.server_pids import POSTGRES, REDIS
 from benchmarks.testbed import Testbed
+from common.languages import ENGLISH
 from common.live import presence
 from operations.responses import SessionResponse
 from web.visitors import sign_in
 
 
-def prepare(testbed: Testbed) -> Comparison:
+def prepare(testbed: Testbed, language: str = ENGLISH) -> Comparison:
     readers = testbed.social_graph.readers(READER_COUNT)
     testbed.defer(testbed.social_graph.make_replies())
-    base_url, process = testbed.web(threads=4)
+    base_url, process = testbed.web({"SITE_LANGUAGES": language}, threads=4)
     path = f"/feed?view=conversations&limit={PAGE_SIZE}"
     feed_requests = [request("GET", path, headers=bearer(token(user))) for user in readers]
     page_requests = [
@@ -41,6 +42,8 @@ def prepare(testbed: Testbed) -> Comparison:
         feed_html = connection.fetch(page).body.partition(b'<section id="others"')[0]
         if re.findall(rb'data-id="(\d+)"', feed_html) != ids:
             raise CheckFailed("a home page differs from its feed")
+        if f'<html lang="{language}"'.encode() not in feed_html:
+            raise CheckFailed("a home page has another language")
     first_markers = [b'data-id="%b"' % ids[0] for ids in ids_by_reader]
 
     def check(index: int, response: Response) -> None:
@@ -127,6 +130,17 @@ ROWS = [
         gate=3.0,
         goal=2.0,
         prepare=prepare,
+        rounds=15,
+    ),
+    Row(
+        name="home_german",
+        quantity="home page in German, signed in, p50",
+        baseline="the same tweets as JSON, from the same process",
+        unit="ms",
+        criterion=Criterion.MAX_RATIO,
+        gate=3.0,
+        goal=2.0,
+        prepare=partial(prepare, language="de"),
         rounds=15,
     ),
     Row(

@@ -21,7 +21,11 @@ from tests.unit.web.test_access import ROUTES, fill
 from tweets.services.scheduling import post_due_drafts
 from web import urls
 
-pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("generated_language")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.django_db,
+    pytest.mark.usefixtures("generated_language"),
+]
 
 SITES: dict[str, dict[str, object]] = {
     "public": {"LINK_PREVIEWS": True, "DEFAULT_FROM_EMAIL": "site@example.com"},
