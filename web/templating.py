@@ -20,13 +20,12 @@ from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
 from common.fediverse.handles import shorten_handle, shorten_host
 from common.field_errors import name_problem
-from common.languages import format_number, memoize_by_language
+from common.languages import format_number
 from common.limits import media
 from common.site.profile import DEFAULT_DESCRIPTION
 from common.text.length import measure
 from common.times import parse_time
 from operations.json_types import Tweet, TweetContent, UserSummary, warning_of
-from web import translating
 from web.display import gallery
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
@@ -34,6 +33,7 @@ from web.display.content import external_link, render_content, render_text, rend
 from web.page_languages import is_machine_translated
 from web.pages.field_errors import describe_problem
 from web.scripts import load_module
+from web.translating import TranslatingEnvironment
 from web.wording import reword
 
 _AUDIENCE_LABELS = {
@@ -44,13 +44,9 @@ _AUDIENCE_LABELS = {
 # Lists show this many lines of a tweet (tweets.css). A small phone fits this much into a line.
 _MAX_LINES, _LINE_LENGTH = 20, 24
 _EXCERPT_LENGTH = 400
-_MAX_LANGUAGES = 32
 
 
-class _Environment(Environment):
-    template_class = translating.TranslatingTemplate
-    newstyle_gettext: bool
-
+class _Environment(TranslatingEnvironment):
     def getattr(self, obj: Any, attribute: str) -> Any:
         """Prefers a dict's key to its method of the same name, as Django's templates do."""
         if isinstance(obj, dict) and attribute in obj:
@@ -73,16 +69,12 @@ class _JoinLines(Extension):
 
 
 def environment(**options: Any) -> Environment:
-    """Builds the environment. Django's backend calls this once, and turns escaping on.
+    """Builds the environment of the active language. Django's backend turns escaping on.
 
     A missing field of a tweet or user renders as an empty string. Jinja2 applies filters to
     constants when it compiles a template, so static URLs and most icons take no time to render.
-    A filter that translates must therefore never be applied to a constant.
     """
-    extensions = [_JoinLines, "jinja2.ext.i18n"]
-    jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": extensions})
-    jinja.newstyle_gettext = jinja.policies["ext.i18n.trimmed"] = True
-    jinja.globals |= translating.GLOBALS
+    jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
     jinja.tests["machine_translated"] = is_machine_translated
     jinja.filters |= {
         "tweet_url": tweet_url,
@@ -135,12 +127,9 @@ def environment(**options: Any) -> Environment:
     # These macros are globals, because importing them in templates would take 2% of a page's time.
     for name in ("new_items_button", "next_link", "gallery", "poll_fields"):
         jinja.globals[name] = _load_macro(jinja, f"web/{name}.html", name)
-    # Home's composer is empty, and these parts of it have the most texts.
-    for name, render in (
-        ("empty_poll_fields", _load_macro(jinja, "web/poll_fields.html", "poll_fields")),
-        ("empty_pictures_tool", _load_macro(jinja, "web/composer_fields.html", "pictures_tool")),
-    ):
-        jinja.globals[name] = memoize_by_language(_MAX_LANGUAGES)(render)
+    jinja.globals["no_poll_fields"] = _load_macro(jinja, "web/poll_fields.html", "poll_fields")()
+    pictures_tool = _load_macro(jinja, "web/composer_fields.html", "pictures_tool")
+    jinja.globals["empty_pictures_tool"] = pictures_tool()
     jinja.globals["name_problem"] = name_problem
     jinja.globals["default_description"] = DEFAULT_DESCRIPTION
     jinja.globals |= {"public_label": PUBLIC_LABEL, "unlisted_label": UNLISTED_LABEL}

@@ -73,7 +73,8 @@ MESSAGE_STORAGE = "common.http.flash_messages.LaxCookieStorage"
 # The first engine that has a template renders it. Only the pages of `web` use Jinja2.
 TEMPLATES = [
     {
-        "BACKEND": "django.template.backends.jinja2.Jinja2",
+        "BACKEND": "web.translating.Backend",
+        "NAME": "jinja2",
         "APP_DIRS": True,
         "OPTIONS": {"environment": "web.templating.environment"},
     },
