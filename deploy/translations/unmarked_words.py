@@ -11,7 +11,7 @@ from jinja2 import Environment, nodes
 from deploy.translations import sources
 
 _NAMES = {"API", "RSS", "UTC"}  # they are the same in every language
-_DEVELOPERS_PAGES = {"design.html"}
+_DEVELOPERS_PAGES = {"design.html", "docs.html"}
 _READ_ATTRIBUTES = {"alt", "aria-label", "label", "placeholder", "title"}
 _VERBATIM_TAGS = {"code", "kbd", "script", "style"}
 _FUNCTIONS = {"_", "gettext", "ngettext", "pgettext", "npgettext"}

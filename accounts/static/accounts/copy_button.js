@@ -5,8 +5,8 @@ document.addEventListener("click", async ({ target: button }) => {
   getSelection().selectAllChildren(source);
   try {
     await navigator.clipboard.writeText(source.textContent);
-    button.textContent = "Copied";
+    button.textContent = button.dataset.copied;
   } catch {
-    button.textContent = "Selected: copy it now";
+    button.textContent = button.dataset.selected;
   }
 });
