@@ -12,14 +12,17 @@ from django.core.paginator import Paginator
 from django.db.models import Model, QuerySet
 from django.forms import BooleanField, CharField, DateTimeField, DateTimeInput, ModelForm
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.template.response import TemplateResponse
 from django.urls import URLPattern
 from django.utils.formats import date_format
 from django.utils.functional import cached_property
 from django.utils.timezone import get_current_timezone_name, localtime
+from django.utils.translation import gettext as _
 
 from common.errors import ServiceError
 from common.http import multipart
 from common.http.exceptions import STATUS
+from common.languages import in_english
 from common.limits.media import MEGABYTE
 from common.text.lines import with_lf
 
@@ -30,6 +33,8 @@ MAX_ROWS = 10_000
 MAX_SELECTED = 500
 _FILE_TOKEN_SECONDS = 15 * 60
 _PLAIN_TEXT = "text/plain; charset=utf-8"
+# Staff write these fields in any language, which may run from right to left.
+_PROSE_FIELDS = ("note", "public_comment", "text")
 
 
 class BoundedPaginator(Paginator):  # type: ignore[type-arg]
@@ -89,14 +94,43 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
     ) -> HttpResponse | None:
         selects_all = BooleanField().to_python(request.POST.get("select_across"))  # as Django does
         if selects_all and len(queryset[: MAX_SELECTED + 1]) > MAX_SELECTED:
-            name = self.opts.verbose_name_plural
-            self.message_user(
-                request,
-                f"An action changes {MAX_SELECTED} {name} at most: search or filter for fewer.",
-                messages.ERROR,
-            )
+            # Translators: The name is a plural, such as "members" or "posts".
+            problem = _("An action changes %(limit)s %(name)s at most: search or filter for fewer.")
+            values = {"limit": MAX_SELECTED, "name": self.opts.verbose_name_plural}
+            self.message_user(request, problem % values, messages.ERROR)
             return HttpResponseRedirect(request.get_full_path())
         return super().response_action(request, queryset, *args, **kwargs)
+
+    def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
+        field = super().formfield_for_dbfield(db_field, request, **kwargs)
+        if isinstance(field, CharField) and db_field.name in _PROSE_FIELDS:
+            field.widget.attrs["dir"] = "auto"
+        return field
+
+    # The history stores each object's name, which `__str__` may translate.
+    def log_addition(self, request: HttpRequest, obj: Any, message: Any) -> Any:
+        with in_english():
+            return super().log_addition(request, obj, message)
+
+    def log_change(self, request: HttpRequest, obj: Any, message: Any) -> Any:
+        with in_english():
+            return super().log_change(request, obj, message)
+
+    def log_deletions(self, request: HttpRequest, queryset: Any) -> Any:
+        with in_english():
+            return super().log_deletions(request, queryset)
+
+    def history_view(
+        self, request: HttpRequest, object_id: str, extra_context: dict[str, Any] | None = None
+    ) -> HttpResponse:
+        """Translates our own entries: a text of `gettext_noop`, and maybe a colon and a reason."""
+        response = super().history_view(request, object_id, extra_context)
+        if isinstance(response, TemplateResponse) and response.context_data:
+            for entry in response.context_data["action_list"]:
+                text, colon, reason = entry.change_message.partition(": ")
+                if text and not text.startswith("["):  # Django translates its own entries of JSON
+                    entry.change_message = _(text) + colon + reason
+        return response
 
 
 class MultilineField(CharField):
@@ -112,13 +146,17 @@ class DateTimePickerField(DateTimeField):
     def __init__(self, **options: Any) -> None:
         widget = DateTimeInput({"type": "datetime-local"}, "%Y-%m-%dT%H:%M")
         zone = get_current_timezone_name().replace("_", " ")
-        help_text = f"Time zone: {zone}. {options.get('help_text', '')}".strip()
+        zone_text = _("Time zone: %(zone)s.") % {"zone": zone}
+        help_text = f"{zone_text} {options.get('help_text', '')}".strip()
         super().__init__(**options | {"widget": widget, "help_text": help_text})
 
     def validate(self, value: datetime | None) -> None:
         super().validate(value)
         if value and value.year in (MINYEAR, MAXYEAR):  # it may not exist in another zone
-            raise ValidationError(f"Choose a year between {MINYEAR + 1} and {MAXYEAR - 1}.")
+            raise ValidationError(
+                _("Choose a year between %(first)s and %(last)s.")
+                % {"first": MINYEAR + 1, "last": MAXYEAR - 1}
+            )
 
 
 class _UploadForm(ModelForm):  # type: ignore[type-arg]
@@ -152,7 +190,9 @@ def receive_upload(
             with multipart.receive_multipart(request, request.user.pk):
                 return view(request, *args, **kwargs)
         except ServiceError as error:
-            text = f"Nothing was saved: {error.message}. Go back to find your text."
+            text = _("Nothing was saved: %(problem)s. Go back to find your text.") % {
+                "problem": error.message
+            }
             return HttpResponse(text, status=STATUS[type(error)], content_type=_PLAIN_TEXT)
 
     return multipart.takes_files(receive, max_bytes=max_bytes)

@@ -9,6 +9,8 @@ from django.db.models import Q, QuerySet
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import URLPattern, path, reverse
 from django.utils.html import format_html
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from common.admin import format_admin_time, has_valid_file_token
 from common.database.index_order import by_index
@@ -21,6 +23,16 @@ from media import names, permissions, views
 from media.models import LINK_PURPOSE, Media, State, held_by
 from media.services import bans
 
+_STATE_LABELS = {
+    "processing": pgettext_lazy("upload", "processing"),
+    "failed": pgettext_lazy("upload", "failed"),
+}
+_PURPOSE_LABELS = {
+    "tweet": pgettext_lazy("noun", "post"),
+    "avatar": pgettext_lazy("picture of a profile", "avatar"),
+    "header": pgettext_lazy("picture of a profile", "header"),
+}
+
 
 @admin.register(Media)
 class MediaAdmin(ContentAdmin):
@@ -31,7 +43,7 @@ class MediaAdmin(ContentAdmin):
         "former_holder_id",
         "alt_text",
         "state",
-        "error",
+        "problem",
         "is_hidden",
         "width",
         "height",
@@ -39,31 +51,35 @@ class MediaAdmin(ContentAdmin):
     )
     readonly_fields = fields
     search_fields = ("id",)
-    search_help_text = (
-        "the address of a file, the id of a picture, its post or its owner, or a @username"
+    search_help_text = gettext_lazy(
+        "The address of a file, the id of a picture, its post or its owner, or a @username"
     )
 
-    @admin.display
+    @admin.display(description=pgettext_lazy("noun", "Preview"))
     def preview(self, media: Media) -> str:
         if media.state != State.READY:
-            return media.state
+            return str(_STATE_LABELS.get(media.state, media.state))
         if _may_be_private(media):
-            return "(private)"
+            return _("(private)")
         return format_html(
             '<a href="{0}"><img src="{0}?preview" alt="{1}" class="preview" loading="lazy"></a>',
             reverse("admin:media_media_file", args=[media.id]),
             media.alt or str(media),
         )
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Used for"))
     def used_for(self, media: Media) -> str:
-        return "post" if media.purpose == "tweet" else media.purpose
+        return str(_PURPOSE_LABELS.get(media.purpose, media.purpose))
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Alt text"))
     def alt_text(self, media: Media) -> str:
-        return "(private)" if _may_be_private(media) else media.alt
+        return _("(private)") if _may_be_private(media) else media.alt
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Error"))
+    def problem(self, media: Media) -> str:
+        return _(media.error)
+
+    @admin.display(description=gettext_lazy("Uploaded at"))
     def uploaded_at(self, media: Media) -> str:
         return format_admin_time(created_at(media.id))
 
@@ -139,7 +155,8 @@ class MediaAdmin(ContentAdmin):
         try:
             return enforcement.find_user_id(username)
         except Unavailable:
-            self.message_user(request, "accounts is down; search by the owner's id", "warning")
+            # Translators: "accounts" is a part of the site. Say so, and leave out its name.
+            self.message_user(request, _("accounts is down; search by the owner's id"), "warning")
             return None
 
 

@@ -8,6 +8,7 @@ from collections.abc import Collection
 
 from django.db import models
 from django.db.models import Q
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from grpc_services.domain.constants import FOLLOWERS, MENTIONED
 
@@ -18,6 +19,13 @@ RESTRICTED = Q(visibility__in=(FOLLOWERS, MENTIONED))
 # user's quota.
 LINK_PURPOSE, NO_OWNER = "link", 0
 
+# The admin shows these.
+_KIND_LABELS = {
+    "image": pgettext_lazy("kind of upload", "image"),
+    "gif": pgettext_lazy("kind of upload", "gif"),
+    "video": pgettext_lazy("kind of upload", "video"),
+}
+
 
 def held_by(holder_ids: Collection[int]) -> Q:
     """Returns a filter for the uploads that these tweets show in any version."""
@@ -25,10 +33,12 @@ def held_by(holder_ids: Collection[int]) -> Q:
 
 
 class State(models.TextChoices):
-    PROCESSING = "processing"  # a video waits for the worker
-    READY = "ready"
-    FAILED = "failed"
-    REMOVED = "removed"  # the row stays until the worker has deleted its files
+    # A video waits for the worker.
+    PROCESSING = "processing", pgettext_lazy("upload", "Processing")
+    READY = "ready", pgettext_lazy("upload", "Ready")
+    FAILED = "failed", pgettext_lazy("upload", "Failed")
+    # The row stays until the worker has deleted its files.
+    REMOVED = "removed", pgettext_lazy("upload", "Removed")
 
 
 def new_secret() -> str:
@@ -36,21 +46,22 @@ def new_secret() -> str:
 
 
 class Media(models.Model):
-    id = models.BigIntegerField(primary_key=True)
-    user_id = models.BigIntegerField()  # not a foreign key, as users belong to another service
+    id = models.BigIntegerField(gettext_lazy("Id"), primary_key=True)
+    # not a foreign key, as users belong to another service
+    user_id = models.BigIntegerField(gettext_lazy("User id"))
     purpose = models.CharField(max_length=16)  # tweet, avatar, header or link
-    state = models.CharField(max_length=16, choices=State)
+    state = models.CharField(gettext_lazy("State"), max_length=16, choices=State)
     error = models.TextField(default="")  # why processing failed; shown to the owner
-    is_hidden = models.BooleanField("owner is suspended", default=False)
+    is_hidden = models.BooleanField(gettext_lazy("Owner is suspended"), default=False)
     # It came with a remote post or its link, and counts towards `FEDERATION_MEDIA_GB`.
     is_remote = models.BooleanField(default=False, db_default=False)
 
     # Tweets and profiles keep a copy of these fields (`Attachment`). Each change increments the
     # version.
     version = models.BigIntegerField(default=0)
-    kind = models.CharField(max_length=16)
-    width = models.IntegerField(default=0)
-    height = models.IntegerField(default=0)
+    kind = models.CharField(gettext_lazy("Kind"), max_length=16, choices=_KIND_LABELS)
+    width = models.IntegerField(gettext_lazy("Width"), default=0)
+    height = models.IntegerField(gettext_lazy("Height"), default=0)
     duration = models.FloatField(null=True)
     blurhash = models.TextField(default="")
     alt = models.TextField("alt text", default="")
@@ -63,16 +74,17 @@ class Media(models.Model):
     upload_key = models.TextField(default="")  # the original video, until it is encoded
     file_key = models.TextField(default="")
     preview_key = models.TextField(default="")
-    file_bytes = models.BigIntegerField(default=0)  # the original's size, until it is encoded
+    # the original's size, until it is encoded
+    file_bytes = models.BigIntegerField(gettext_lazy("File bytes"), default=0)
     preview_bytes = models.BigIntegerField(default=0)
 
     # The tweet or profile that showed the upload when the media service last checked, and that
     # tweet's visibility.
-    holder_id = models.BigIntegerField("used by", null=True)
+    holder_id = models.BigIntegerField(gettext_lazy("Used by"), null=True)
     visibility = models.CharField(max_length=16, default="")
     # The tweet that shows the upload only in its edit history. `holder_id` and `unused_since` are
     # null then, so the upload is not pruned.
-    former_holder_id = models.BigIntegerField("in the history of", null=True)
+    former_holder_id = models.BigIntegerField(gettext_lazy("In the history of"), null=True)
     claimed_at = models.DateTimeField(null=True)  # set while the holder may be changing
     unused_since = models.DateTimeField(null=True)
     # Set if the upload is removed, but its files are kept for a report. After this time, the worker
@@ -90,8 +102,8 @@ class Media(models.Model):
     upload_digest = models.CharField(max_length=64, default="", db_default="")
 
     class Meta:
-        verbose_name = "image or video"
-        verbose_name_plural = "images and videos"
+        verbose_name = gettext_lazy("image or video")
+        verbose_name_plural = gettext_lazy("images and videos")
         constraints = (
             models.UniqueConstraint(
                 fields=("user_id", "idempotency_key"),
@@ -121,7 +133,7 @@ class Media(models.Model):
         )
 
     def __str__(self) -> str:
-        return f"{self.kind} {self.id}"
+        return f"{self.get_kind_display()} {self.id}"
 
     @property
     def any_holder_id(self) -> int | None:

@@ -4,6 +4,7 @@ import orjson
 from django.contrib import admin
 from django.db.models import QuerySet
 from django.http import HttpRequest
+from django.utils.translation import gettext_lazy, pgettext, pgettext_lazy
 
 from common.admin import LargeTableAdmin
 from common.ids import parse_id
@@ -11,13 +12,16 @@ from messaging.models import OutboxEvent
 
 
 class StateFilter(admin.SimpleListFilter):
-    title = "state"
+    title = gettext_lazy("state")
     parameter_name = "state"
 
     def lookups(
         self, request: HttpRequest, model_admin: "admin.ModelAdmin[OutboxEvent]"
     ) -> Sequence[tuple[str, str]]:
-        return [("pending", "pending"), ("published", "published")]
+        return [
+            ("pending", pgettext("event", "pending")),
+            ("published", pgettext("event", "published")),
+        ]
 
     def queryset(
         self, request: HttpRequest, queryset: QuerySet[OutboxEvent]
@@ -40,9 +44,9 @@ class OutboxEventAdmin(LargeTableAdmin):
     fields = readonly_fields = (*list_display, "traceparent")
     list_filter = (StateFilter,)
     search_fields = ("id",)
-    search_help_text = "An event's id, or a routing key such as tweet.created"
+    search_help_text = gettext_lazy("An event's id, or a routing key such as tweet.created")
 
-    @admin.display(description="body")
+    @admin.display(description=pgettext_lazy("of an event", "Body"))
     def content(self, event: OutboxEvent) -> str:
         """Returns the event's body without a direct message's text or the reporters' ids."""
         body = orjson.loads(event.body)

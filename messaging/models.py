@@ -2,6 +2,7 @@ from typing import ClassVar
 
 from django.db import models
 from django.db.models import Q
+from django.utils.translation import gettext_lazy
 
 
 class OutboxEventQuerySet(models.QuerySet["OutboxEvent"]):
@@ -14,21 +15,25 @@ class OutboxEvent(models.Model):
     """An event that a service's transaction wrote and the relay publishes."""
 
     # from common.ids; becomes the message's id
-    id = models.BigIntegerField(primary_key=True)
+    id = models.BigIntegerField(gettext_lazy("Id"), primary_key=True)
     # the event's type, see messaging.events
-    routing_key = models.CharField(max_length=64)
+    routing_key = models.CharField(gettext_lazy("Routing key"), max_length=64)
     # the message body: one JSON object
     body = models.TextField()
     # when the service published it
-    created_at = models.DateTimeField()
+    created_at = models.DateTimeField(gettext_lazy("Created at"))
     # when the broker confirmed it; null until then
-    published_at = models.DateTimeField(null=True, blank=True)
+    published_at = models.DateTimeField(gettext_lazy("Published at"), null=True, blank=True)
     # the trace context of the request that caused the event
-    traceparent = models.CharField(max_length=55, null=True, blank=True)  # noqa: DJ001 null without tracing
+    traceparent = models.CharField(  # noqa: DJ001 null without tracing
+        gettext_lazy("Traceparent"), max_length=55, null=True, blank=True
+    )
 
     objects = OutboxEventQuerySet.as_manager()
 
     class Meta:
+        verbose_name = gettext_lazy("outbox event")
+        verbose_name_plural = gettext_lazy("outbox events")
         indexes: ClassVar = [
             models.Index(
                 fields=["id"], condition=Q(published_at=None), name="messaging_outbox_pending"
@@ -58,7 +63,7 @@ class RefusedMessage(models.Model):
     body = models.BinaryField()
     # the outbox event's time in seconds since 1970
     timestamp = models.BigIntegerField()
-    traceparent = models.CharField(max_length=55, null=True)  # noqa: DJ001 null without tracing
+    traceparent = models.CharField(max_length=55, null=True)
 
     class Meta:
         indexes: ClassVar = [models.Index(fields=["queue", "id"], name="messaging_refused_order")]
@@ -76,7 +81,7 @@ class QueuedMessage(models.Model):
     message_id = models.CharField(max_length=64)
     routing_key = models.CharField(max_length=64)
     body = models.BinaryField()
-    traceparent = models.CharField(max_length=55, null=True)  # noqa: DJ001 null without tracing
+    traceparent = models.CharField(max_length=55, null=True)
     # when an operator last sent it back from the dead letters
     sent_back_at = models.DateTimeField(null=True)
 

@@ -4,10 +4,12 @@ from django.apps import AppConfig
 from django.apps import apps as installed
 from django.apps.registry import Apps
 from django.db.models.signals import post_migrate
+from django.utils.translation import gettext_lazy
 
 
 class ModerationConfig(AppConfig):
     name = "moderation"
+    verbose_name = gettext_lazy("Moderation")
 
     def ready(self) -> None:
         post_migrate.connect(_after_migrations, sender=self)

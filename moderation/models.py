@@ -9,10 +9,12 @@ from typing import Final
 from django.db import models
 from django.db.models import Q
 from django.utils import timezone
-from django.utils.translation import gettext_noop
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, gettext_noop, pgettext_lazy
 
 from common import ids
 from common.fediverse.handles import MAX_HANDLE_LENGTH
+from moderation.log_texts import STEP_LABELS
 
 MAX_TEXT_LENGTH = 1000
 
@@ -28,14 +30,14 @@ class Reason(models.TextChoices):
 
 
 class Kind(models.TextChoices):
-    DISMISS = "dismiss", "Dismiss"
-    WARN = "warn", "Warn"
-    SENSITIVE = "sensitive", "Mark posts as sensitive"
-    LIMIT = "limit", "Hide from search, trends and public lists"
-    SUSPEND = "suspend", "Suspend"
-    REMOVE = "remove", "Remove posts"
-    REMOVE_MEDIA = "remove_media", "Remove pictures"
-    REMOVE_PREVIEW = "remove_preview", "Remove link previews"
+    DISMISS = "dismiss", pgettext_lazy("decision", "Dismiss")
+    WARN = "warn", pgettext_lazy("decision", "Warn")
+    SENSITIVE = "sensitive", pgettext_lazy("decision", "Mark posts as sensitive")
+    LIMIT = "limit", pgettext_lazy("decision", "Hide from search, trends and public lists")
+    SUSPEND = "suspend", pgettext_lazy("decision", "Suspend")
+    REMOVE = "remove", pgettext_lazy("decision", "Remove posts")
+    REMOVE_MEDIA = "remove_media", pgettext_lazy("decision", "Remove pictures")
+    REMOVE_PREVIEW = "remove_preview", pgettext_lazy("decision", "Remove link previews")
 
 
 TWEET_KINDS = (Kind.SENSITIVE, Kind.REMOVE, Kind.REMOVE_PREVIEW)
@@ -71,7 +73,8 @@ class Case(models.Model):
     reasons = models.TextField(default="")
 
     class Meta:
-        verbose_name = "reported account"
+        verbose_name = gettext_lazy("reported account")
+        verbose_name_plural = gettext_lazy("reported accounts")
 
     def __str__(self) -> str:
         return f"@{self.username}"
@@ -265,16 +268,15 @@ class LogEntry(Dated):
     reporting users.
     """
 
-    moderator = models.CharField(max_length=30, db_index=True)
+    moderator = models.CharField(gettext_lazy("Moderator"), max_length=30, db_index=True)
     # the affected user's id in the accounts service; 0 for a change to the trends or to domains
     user_id = models.BigIntegerField(db_index=True)
-    # a `Kind`, or undo, uphold, grant, restore, note, open_messages, hide_trend, show_trend,
-    # set_domain, lift_domain, rename, revoke_names, or a kind of `StaffAdministered`
-    step = models.CharField(max_length=16)
+    step = models.CharField(gettext_lazy("Step"), max_length=16, choices=STEP_LABELS)
     detail = models.TextField(default="")
 
     class Meta:
-        verbose_name_plural = "log entries"
+        verbose_name = gettext_lazy("log entry")
+        verbose_name_plural = gettext_lazy("log entries")
 
     def __str__(self) -> str:
-        return f"{self.step} by {self.moderator}"
+        return _("%(step)s by %(name)s") % {"step": self.get_step_display(), "name": self.moderator}

@@ -13,12 +13,17 @@ from django.db.models import OuterRef, QuerySet, Subquery, Value
 from django.db.models.functions import Coalesce
 from django.http import HttpRequest
 from django.utils import timezone
+from django.utils.functional import lazy
 from django.utils.html import format_html, format_html_join
+from django.utils.text import format_lazy
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, gettext_noop, pgettext, pgettext_lazy
 
 from common.admin import MAX_ROWS, LargeTableAdmin, format_admin_time
 from common.database.index_order import newest_of
 from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
+from common.languages import format_number
 from grpc_services.clients import enforcement, media, polls
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.domain import link_previews
@@ -29,18 +34,25 @@ from tweets.models.tweets import TABS
 from tweets.selectors.listings import select_replies
 from tweets.trends_admin import HiddenTrendAdmin, HiddenTweetAdmin
 
+# These pages omit direct messages.
+_VISIBILITY_LABELS = {
+    "public": pgettext_lazy("visibility", "public"),
+    "unlisted": pgettext_lazy("visibility", "unlisted"),
+    "followers": pgettext_lazy("visibility", "followers"),
+}
+
 admin.site.register(HiddenTrend, HiddenTrendAdmin)
 admin.site.register(HiddenTrendingTweet, HiddenTweetAdmin)
 
 
 class KindFilter(admin.SimpleListFilter):
-    title = "kind"
+    title = gettext_lazy("kind")
     parameter_name = "kind"
 
     def lookups(
         self, request: HttpRequest, model_admin: "admin.ModelAdmin[Tweet]"
     ) -> Sequence[tuple[str, str]]:
-        return [("own", "no replies"), ("reply", "replies")]
+        return [("own", _("no replies")), ("reply", _("replies"))]
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[Tweet]) -> QuerySet[Tweet]:
         if self.value() in ("own", "reply"):
@@ -51,13 +63,17 @@ class KindFilter(admin.SimpleListFilter):
 class PostedFilter(admin.SimpleListFilter):
     """Filters by posting time, using the timestamp in the high bits of the id."""
 
-    title = "posted"
+    title = pgettext_lazy("filter by", "posted")
     parameter_name = "posted"
 
     def lookups(
         self, request: HttpRequest, model_admin: "admin.ModelAdmin[Tweet]"
     ) -> Sequence[tuple[str, str]]:
-        return [("1", "in the last hour"), ("24", "in the last day"), ("168", "in the last week")]
+        return [
+            ("1", _("in the last hour")),
+            ("24", _("in the last day")),
+            ("168", _("in the last week")),
+        ]
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[Tweet]) -> QuerySet[Tweet]:
         hours = self.value()
@@ -78,8 +94,8 @@ class TweetList(ChangeList):
             authors = {}
         for tweet in tweets:
             if author := authors.get(tweet.user_id):
-                state = " (suspended)" if author.is_suspended else ""
-                tweet.author_name = f"{author.username}{state}"
+                name = _("%(name)s (suspended)") if author.is_suspended else "%(name)s"
+                tweet.author_name = name % {"name": author.username}
         self.result_list = tweets
 
 
@@ -98,14 +114,17 @@ class TweetAdmin(ContentAdmin):
     actions = ("remove_link_previews",)
     list_filter = (KindFilter, PostedFilter)
     search_fields = ("content",)
-    search_help_text = (
-        "the id of a post, its parent or its author, or an author's @username; "
-        f"other text is searched in the newest {MAX_ROWS:,} posts"
+    search_help_text = format_lazy(
+        gettext_lazy(
+            "The id of a post, its parent or its author, or an author's @username; other text is "
+            "searched in the newest {limit} posts"
+        ),
+        limit=lazy(format_number, str)(MAX_ROWS),
     )
     fields = (
         "id",
         "user_id",
-        "visibility",
+        "audience",
         "content_warning",
         "content",
         "attachments",
@@ -119,26 +138,31 @@ class TweetAdmin(ContentAdmin):
         "posted",
     )
 
-    @admin.display(empty_value="(not known)")
+    @admin.display(description=gettext_lazy("Author"), empty_value=gettext_lazy("(not known)"))
     def author(self, tweet: Tweet) -> str | None:
         name: str | None = getattr(tweet, "author_name", None)
         return name
 
-    @admin.display(description="pictures")
+    @admin.display(description=gettext_lazy("Visibility"))
+    def audience(self, tweet: Tweet) -> str:
+        return str(_VISIBILITY_LABELS[tweet.visibility])
+
+    @admin.display(description=gettext_lazy("Pictures"))
     def attachments(self, tweet: Tweet) -> str:
         thumbnails = (
-            (item.url, item.preview_url, item.alt or item.kind) for item in media.load(tweet.media)
+            (item.url, item.preview_url, item.alt or pgettext("kind of upload", item.kind))
+            for item in media.load(tweet.media)
         )
         return format_html_join(
             " ", '<a href="{}"><img src="{}" alt="{}" height="160"></a>', thumbnails
         )
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Poll options"))
     def poll_options(self, tweet: Tweet) -> str:
         poll = polls.load(tweet.poll)
         return "\n".join(poll.options) if poll else ""
 
-    @admin.display(description="link preview")
+    @admin.display(description=gettext_lazy("Link preview"))
     def preview_of_link(self, tweet: Tweet) -> str:
         preview = link_previews.load(tweet.link_preview)
         if preview is None:
@@ -148,7 +172,10 @@ class TweetAdmin(ContentAdmin):
             return text
         return format_html('{}<br><img src="{}" alt="" height="160">', text, preview.image_url)
 
-    @admin.action(description="Remove the link previews of selected posts", permissions=["delete"])
+    @admin.action(
+        description=gettext_lazy("Remove the link previews of selected posts"),
+        permissions=["delete"],
+    )
     def remove_link_previews(self, request: HttpRequest, queryset: QuerySet[Tweet]) -> None:
         tweets = list(queryset)
         services.remove_previews_as_staff(
@@ -156,23 +183,23 @@ class TweetAdmin(ContentAdmin):
         )
         for tweet in tweets:
             if tweet.link_preview:
-                self.log_change(request, tweet, "Removed the link preview.")
-        self.message_user(request, "The selected posts have no link previews any more.")
+                self.log_change(request, tweet, gettext_noop("Removed the link preview."))
+        self.message_user(request, _("The selected posts have no link previews any more."))
 
-    @admin.display
+    @admin.display(description=pgettext_lazy("time", "Posted"))
     def posted(self, tweet: Tweet) -> str:
         return format_admin_time(tweet.created_at)
 
     # Short column headings leave room for the content.
-    @admin.display
+    @admin.display(description=gettext_lazy("Likes"))
     def likes(self, tweet: Tweet) -> int:
         return tweet.num_likes
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Replies"))
     def replies(self, tweet: Tweet) -> int:
         return tweet.num_replies
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Reposts"))
     def reposts(self, tweet: Tweet) -> int:
         return tweet.num_reposts
 
@@ -209,8 +236,9 @@ class TweetAdmin(ContentAdmin):
         try:
             author_id = enforcement.find_user_id(username)
         except Unavailable:
+            # Translators: "accounts" is a part of the site. Say so, and leave out its name.
             self.message_user(
-                request, "accounts is down; search by the author's id", messages.WARNING
+                request, _("accounts is down; search by the author's id"), messages.WARNING
             )
             return queryset.none()
         return newest_of(queryset, "user_id", author_id) if author_id else queryset.none()
@@ -238,9 +266,9 @@ class LikeAdmin(LargeTableAdmin):
     actions = None
     list_display = fields = ("id", "post_id", "user_id", "created_at")
     search_fields = ("tweet",)
-    search_help_text = "the id of the post or of the user who likes it"
+    search_help_text = gettext_lazy("The id of the post or of the user who likes it")
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Post id"))
     def post_id(self, like: Like) -> int:
         return like.tweet_id
 

@@ -1,11 +1,13 @@
 """The admin's lists of the hashtags and tweets that moderators keep out of the trends."""
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.contrib import admin
 from django.db.models import Model, OuterRef, QuerySet, Subquery
 from django.http import HttpRequest, HttpResponse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from common.admin import LargeTableAdmin
 from common.errors import NotFound
@@ -16,31 +18,38 @@ from grpc_services.domain.constants import PUBLIC
 from tweets import permissions, services
 from tweets.models import HiddenTrend, HiddenTrendingTweet, Tweet
 
+if TYPE_CHECKING:
+    from django_stubs_ext import StrOrPromise
+
+
 # Keeps a folded hashtag within the size of an entry of PostgreSQL's index.
 _MAX_BYTES = 2000
 
 
 class HiddenTrendForm(forms.ModelForm):  # type: ignore[type-arg]
     tag = forms.CharField(
-        label="Hashtag",
-        help_text="It leaves the trends in every spelling. Its posts and its page stay.",
+        label=gettext_lazy("Hashtag"),
+        help_text=gettext_lazy(
+            "It leaves the trends in every spelling. Its posts and its page stay."
+        ),
     )
 
     def clean_tag(self) -> str:
         try:
             tag = require_hashtag(self.cleaned_data["tag"].lstrip("#\uff03"))
         except NotFound:
-            raise forms.ValidationError("Enter one hashtag, such as #snow.") from None
+            raise forms.ValidationError(_("Enter one hashtag, such as #snow.")) from None
         if len(tag.encode()) > _MAX_BYTES:
-            raise forms.ValidationError("This hashtag is too long.")
+            raise forms.ValidationError(_("This hashtag is too long."))
         if HiddenTrend.objects.filter(tag=tag).exists():
-            raise forms.ValidationError("This hashtag is kept out of the trends already.")
+            raise forms.ValidationError(_("This hashtag is kept out of the trends already."))
         return tag
 
 
 class HiddenTweetForm(forms.ModelForm):  # type: ignore[type-arg]
     id = forms.CharField(
-        label="Post", help_text="Its URL or its id. The post stays everywhere else."
+        label=pgettext_lazy("noun", "Post"),
+        help_text=gettext_lazy("Its URL or its id. The post stays everywhere else."),
     )
 
     def clean_id(self) -> int:
@@ -50,31 +59,30 @@ class HiddenTweetForm(forms.ModelForm):  # type: ignore[type-arg]
         ids = possible_tweet_ids(entered_id) if entered_id else ()
         id = next((id for id in ids if public_tweets.filter(id=id).exists()), None)
         if id is None:
-            raise forms.ValidationError("Enter the URL or the id of a public post.")
+            raise forms.ValidationError(_("Enter the URL or the id of a public post."))
         if HiddenTrendingTweet.objects.filter(id=id).exists():
-            raise forms.ValidationError("This post is kept out of the trends already.")
+            raise forms.ValidationError(_("This post is kept out of the trends already."))
         return id
 
 
 class TrendExclusionAdmin(LargeTableAdmin):
     """A list to which moderators add, and from which they delete."""
 
-    noun: str
+    list_title: "StrOrPromise"
+    list_subtitle: "StrOrPromise"
+    add_title: "StrOrPromise"
     list_display_links = None
 
     def changelist_view(
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
     ) -> HttpResponse:
-        headings = {
-            "title": f"{self.noun.capitalize()}s kept out of trends",
-            "subtitle": f"Delete a {self.noun} from this list to let it trend again.",
-        }
+        headings = {"title": self.list_title, "subtitle": self.list_subtitle}
         return super().changelist_view(request, headings)
 
     def add_view(
         self, request: HttpRequest, form_url: str = "", extra_context: dict[str, Any] | None = None
     ) -> HttpResponse:
-        context = {"title": f"Keep a {self.noun} out of trends", "show_save_and_continue": False}
+        context = {"title": self.add_title, "show_save_and_continue": False}
         return super().add_view(request, form_url, context)
 
     def has_module_permission(self, request: HttpRequest) -> bool:
@@ -97,7 +105,9 @@ class TrendExclusionAdmin(LargeTableAdmin):
 
 class HiddenTrendAdmin(TrendExclusionAdmin):
     staff_may = permissions.STAFF_MAY["hiddentrend"]
-    noun = "hashtag"
+    list_title = gettext_lazy("Hashtags kept out of trends")
+    list_subtitle = gettext_lazy("Delete a hashtag from this list to let it trend again.")
+    add_title = gettext_lazy("Keep a hashtag out of trends")
     form = HiddenTrendForm
 
     def save_model(self, request: HttpRequest, obj: HiddenTrend, form: Any, change: bool) -> None:
@@ -113,14 +123,16 @@ class HiddenTrendAdmin(TrendExclusionAdmin):
 
 class HiddenTweetAdmin(TrendExclusionAdmin):
     staff_may = permissions.STAFF_MAY["hiddentrendingtweet"]
-    noun = "post"
+    list_title = gettext_lazy("Posts kept out of trends")
+    list_subtitle = gettext_lazy("Delete a post from this list to let it trend again.")
+    add_title = gettext_lazy("Keep a post out of trends")
     form = HiddenTweetForm
     list_display = ("id", "content")
 
-    @admin.display(empty_value="(deleted)")
+    @admin.display(description=gettext_lazy("Content"), empty_value=gettext_lazy("(deleted)"))
     def content(self, row: HiddenTrendingTweet) -> str | None:
         text: str | None = getattr(row, "text", None)
-        return text if text != "" else "(no text)"
+        return text if text != "" else _("(no text)")
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[HiddenTrendingTweet]:
         texts = Tweet.objects.filter(id=OuterRef("id")).values("content")

@@ -2,21 +2,48 @@
 
 from typing import Any
 
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
+
 # For each group, the name and the purpose of its entries, by the label of their model.
 _GROUPS = {
-    "People": {
-        "accounts.user": ("Members", "Find a member, change a role, or help with a lost password."),
-        "accounts.invitation": ("Invitations", "Make a link with which people can join."),
-        "accounts.application": ("Applications", "Approve or refuse people who ask to join."),
+    gettext_lazy("People"): {
+        "accounts.user": (
+            gettext_lazy("Members"),
+            gettext_lazy("Find a member, change a role, or help with a lost password."),
+        ),
+        "accounts.invitation": (
+            gettext_lazy("Invitations"),
+            gettext_lazy("Make a link with which people can join."),
+        ),
+        "accounts.application": (
+            gettext_lazy("Applications"),
+            gettext_lazy("Approve or refuse people who ask to join."),
+        ),
     },
-    "Moderation": {
-        "moderation.case": ("Reports", "Decide on reported posts and accounts, and on appeals."),
-        "moderation.logentry": ("Log", "See what moderators have done, and when."),
+    gettext_lazy("Moderation"): {
+        "moderation.case": (
+            gettext_lazy("Reports"),
+            gettext_lazy("Decide on reported posts and accounts, and on appeals."),
+        ),
+        "moderation.logentry": (
+            pgettext_lazy("noun", "Log"),
+            gettext_lazy("See what moderators have done, and when."),
+        ),
     },
-    "The site": {
-        "accounts.siteprofile": ("Name, logo and colour", "Choose how the site looks."),
-        "accounts.sitepage": ("Site pages", "Write the front page, the rules and other texts."),
-        "accounts.announcement": ("Announcements", "Show everybody a notice at the top of Home."),
+    gettext_lazy("The site"): {
+        "accounts.siteprofile": (
+            gettext_lazy("Name, logo and colour"),
+            gettext_lazy("Choose how the site looks."),
+        ),
+        "accounts.sitepage": (
+            gettext_lazy("Site pages"),
+            gettext_lazy("Write the front page, the rules and other texts."),
+        ),
+        "accounts.announcement": (
+            gettext_lazy("Announcements"),
+            gettext_lazy("Show everybody a notice at the top of Home."),
+        ),
     },
 }
 
@@ -33,5 +60,5 @@ def regroup(apps: list[dict[str, Any]]) -> list[dict[str, Any]]:
         ]
         groups.append({"name": title, "models": models})
     others = sorted(entries.values(), key=lambda entry: str(entry["name"]))
-    groups.append({"name": "More", "models": others, "is_folded": True})
+    groups.append({"name": _("More"), "models": others, "is_folded": True})
     return [group for group in groups if group["models"]]

@@ -18,6 +18,8 @@ from django.core.exceptions import ValidationError
 from django.forms import CharField, TextInput
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.csrf import csrf_protect
 from django_otp import devices_for_user
 from rest_framework_simplejwt.exceptions import InvalidToken
@@ -53,10 +55,12 @@ class SignInForm(AdminAuthenticationForm):
 
     error_messages = {  # noqa: RUF012 Django declares it as an instance variable
         **AdminAuthenticationForm.error_messages,
-        "invalid_login": "No administrator or moderator has this username and password.",
+        "invalid_login": gettext_lazy(
+            "No administrator or moderator has this username and password."
+        ),
     }
     otp_token = CharField(
-        label="One-time code",
+        label=gettext_lazy("One-time code"),
         required=False,
         max_length=MAX_CODE_LENGTH,
         widget=_CodeInput({"autocomplete": "one-time-code"}),
@@ -65,12 +69,14 @@ class SignInForm(AdminAuthenticationForm):
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.fields["username"] = UsernameField(
-            label="Username or e-mail address",
+            label=_("Username or e-mail address"),
             max_length=254,
             widget=TextInput({"autofocus": True}),
         )
         if not settings.ADMIN_TWO_FACTOR:
-            self.fields["otp_token"].widget.attrs["placeholder"] = "only if you have set up codes"
+            self.fields["otp_token"].widget.attrs["placeholder"] = _(
+                "only if you have set up codes"
+            )
 
     def clean(self) -> dict[str, Any]:
         assert self.request
@@ -92,7 +98,7 @@ class SignInForm(AdminAuthenticationForm):
         super().clean()
         user: Any = self.get_user()
         if not selectors.may_use_password(user):
-            raise ValidationError("This account logs in only by single sign-on.")
+            raise ValidationError(_("This account logs in only by single sign-on."))
         user.login_method = self._check_code(user) if _needs_factor(user) else Method.PASSWORD
         if user.login_method == Method.AUTHENTICATOR:
             # django-otp binds the session to the device, so replacing the device ends the session.
@@ -101,13 +107,13 @@ class SignInForm(AdminAuthenticationForm):
     def _check_code(self, user: User) -> Method:
         if not (code := self.cleaned_data["otp_token"]):
             raise ValidationError(
-                "Enter the one-time code from your authenticator app, or a recovery code."
+                _("Enter the one-time code from your authenticator app, or a recovery code.")
             )
         try:
             return services.check_factor(user, services.Proof(code))
         except Unauthenticated:
             raise ValidationError(
-                "The one-time code is wrong or was already used. Enter another one."
+                _("The one-time code is wrong or was already used. Enter another one.")
             ) from None
 
 
@@ -206,7 +212,7 @@ def repeat_login(request: HttpRequest) -> HttpResponse:
     if is_continued(request):
         return HttpResponseRedirect(f"/login/confirm?{query}")
     auth.logout(request)
-    messages.warning(request, "That page needs a recent log-in with your second factor.")
+    messages.warning(request, _("That page needs a recent log-in with your second factor."))
     return HttpResponseRedirect(f"{reverse('admin:login')}?{query}")
 
 

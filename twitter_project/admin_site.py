@@ -21,6 +21,8 @@ from django.urls import path, reverse
 from django.utils import timezone
 from django.utils.functional import SimpleLazyObject
 from django.utils.module_loading import import_string
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts import selectors, services
 from accounts.mail import texts
@@ -38,8 +40,10 @@ from web.identities import describe_provider
 View = TypeVar("View", bound=Callable[..., Any])
 
 _ZONE_COOKIE = "admin_zone"  # admin_zone.js sets it
-# On a phone, admin.css shows each row of these lists as a card.
+# On a phone, admin_lists.css shows each row of these lists as a card.
 _CARD_MODELS = ("application", "case", "invitation", "user")
+# The list of recent actions translates the stored names of these models' rows.
+_MODELS_WITH_FIXED_NAMES = ("sitepage", "siteprofile")
 
 
 class OwnPasswordForm(AdminPasswordChangeForm):
@@ -75,7 +79,7 @@ class OwnPasswordForm(AdminPasswordChangeForm):
 
 
 class Site(AdminSite):
-    index_title = "Administration"
+    index_title = gettext_lazy("Administration")
     enable_nav_sidebar = False  # lists need the width
     login_form = admin_login.SignInForm
     login_template = "twitter_project/admin_login.html"
@@ -93,6 +97,7 @@ class Site(AdminSite):
             "site_icon": profile.images["icon"] if has_pages else "",
             "site_accent": profile.accent if has_pages else "",
             "card_models": _CARD_MODELS,
+            "models_with_fixed_names": _MODELS_WITH_FIXED_NAMES,
             "sends_email": texts.can_send(),
             "waiting": SimpleLazyObject(partial(_find_waiting, request)),
             "microblog_version": describe_version(),
@@ -128,7 +133,7 @@ class Site(AdminSite):
         )
         response = view(request)
         if response.status_code == 302 and admin_login.is_continued(request):
-            messages.success(request, "Your password is changed. Log in with the new one.")
+            messages.success(request, _("Your password is changed. Log in with the new one."))
         return response
 
     def get_log_entries(self, request: HttpRequest) -> "QuerySet[LogEntry]":

@@ -8,10 +8,15 @@ import logging
 import threading
 import time
 from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
 
 from django.db import connections
 
 from upkeep.symptoms import Symptom
+
+if TYPE_CHECKING:
+    from django_stubs_ext import StrOrPromise
+
 
 log = logging.getLogger(__name__)
 
@@ -23,7 +28,7 @@ _MAX_RESULT_AGE_SECONDS = 60.0
 
 @dataclass(frozen=True)
 class Problem:
-    extent: str  # a sentence with the size of the problem, or ""
+    extent: "StrOrPromise"  # a sentence with the size of the problem, or ""
     lines: list[str] = field(default_factory=list)  # as `doctor` would print them
 
 
@@ -40,7 +45,8 @@ class Health:
 class _Run(threading.Thread):
     def __init__(self) -> None:
         super().__init__(name="health", daemon=True)
-        self.problems: list[tuple[Symptom, str, str]] = []  # each with its extent and its line
+        # Each symptom comes with its extent and its line.
+        self.problems: list[tuple[Symptom, StrOrPromise, str]] = []
         self.started_at = time.monotonic()
         self.finished_at = float("inf")
 

@@ -2,63 +2,87 @@
 
 from enum import Enum
 
+from django.utils.translation import gettext_noop
+
 
 class Symptom(Enum):
-    """Each member has a title, and a text with the consequence and the remedy."""
+    """Each member has a title, and a text with the consequence and the remedy.
+
+    The page translates both.
+    """
 
     LATE_MAILS = (
-        "E-mails are late.",
-        "A member may be waiting, for example for a link to a new password. Check at your mail "
-        "provider that the account works and that its quota is not used up. If both are fine, ask "
-        "your operator to check the mail settings.",
+        gettext_noop("E-mails are late."),
+        gettext_noop(
+            "A member may be waiting, for example for a link to a new password. Check at your mail "
+            "provider that the account works and that its quota is not used up. If both are fine, "
+            "ask your operator to check the mail settings."
+        ),
     )
     DROPPED_MAILS = (
-        "Some e-mails were never sent.",
-        "Check the account and its quota at your mail provider. Then ask members who are waiting "
-        "for a link to request a new one. This notice goes away three days after the last loss.",
+        gettext_noop("Some e-mails were never sent."),
+        gettext_noop(
+            "Check the account and its quota at your mail provider. Then ask members who are "
+            "waiting for a link to request a new one. This notice goes away three days after the "
+            "last loss."
+        ),
     )
     STALLED_WORK = (
-        "Work in the background stands still.",
-        "New posts may be missing from Home, the search or notifications, and videos or exports "
-        "may wait. Nothing is lost. If this lasts, ask your operator to read the log and restart "
-        "the site.",
+        gettext_noop("Work in the background stands still."),
+        gettext_noop(
+            "New posts may be missing from Home, the search or notifications, and videos or "
+            "exports may wait. Nothing is lost. If this lasts, ask your operator to read the log "
+            "and restart the site."
+        ),
     )
     FAILED_WORK = (
-        "Some work in the background has failed.",
-        "A few posts may be missing from Home, the search or notifications. The site has kept that "
-        "work. Ask your operator to fix the cause and to let the site try again.",
+        gettext_noop("Some work in the background has failed."),
+        gettext_noop(
+            "A few posts may be missing from Home, the search or notifications. The site has kept "
+            "that work. Ask your operator to fix the cause and to let the site try again."
+        ),
     )
     LOW_SPACE = (
-        "The server has little free space.",
-        "On a full disk, nobody can post or upload. Ask your operator to delete files that are not "
-        "needed, or to get a larger disk.",
+        gettext_noop("The server has little free space."),
+        gettext_noop(
+            "On a full disk, nobody can post or upload. Ask your operator to delete files that are "
+            "not needed, or to get a larger disk."
+        ),
     )
     UNWRITABLE_DISK = (
-        "The server cannot store files.",
-        "Uploads fail. Ask your operator to check the disk.",
+        gettext_noop("The server cannot store files."),
+        gettext_noop("Uploads fail. Ask your operator to check the disk."),
     )
     BROKEN_SEARCH = (
-        "The search does not work properly.",
-        "No post is lost. Ask your operator to repair the search.",
+        gettext_noop("The search does not work properly."),
+        gettext_noop("No post is lost. Ask your operator to repair the search."),
     )
     NO_BACKUP = (
-        "The site knows of no backup.",
-        "Without one, everything is lost if the server breaks. After an installation, an upgrade "
-        "or a move, this notice goes away with the next nightly backup. If it stays, ask your "
-        "operator to set up backups.",
+        gettext_noop("The site knows of no backup."),
+        gettext_noop(
+            "Without one, everything is lost if the server breaks. After an installation, an "
+            "upgrade or a move, this notice goes away with the next nightly backup. If it stays, "
+            "ask your operator to set up backups."
+        ),
     )
     OLD_BACKUP = (
-        "The newest backup is more than two days old.",
-        "If the server breaks, everything since then is lost. Ask your operator to make a backup "
-        "now, and to find out why the nightly one fails.",
+        gettext_noop("The newest backup is more than two days old."),
+        gettext_noop(
+            "If the server breaks, everything since then is lost. Ask your operator to make a "
+            "backup now, and to find out why the nightly one fails."
+        ),
     )
     FAULTY_BACKUP = (
-        "Something is wrong with the backups.",
-        "They may not be enough to restore the site. Ask your operator to check them.",
+        gettext_noop("Something is wrong with the backups."),
+        gettext_noop(
+            "They may not be enough to restore the site. Ask your operator to check them."
+        ),
     )
     FAILED_CHECK = (
-        "A part of the site could not be checked.",
-        "A database or a disk may be out of order. If this lasts, tell your operator.",
+        gettext_noop("A part of the site could not be checked."),
+        gettext_noop(
+            "A database or a disk may be out of order. If this lasts, tell your operator."
+        ),
     )
 
     def __init__(self, title: str, advice: str) -> None:

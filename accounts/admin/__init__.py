@@ -1,1 +1,9 @@
-from accounts.admin import admission, announcements, groups, site_pages, site_profile, users
+from accounts.admin import (
+    admission,
+    announcements,
+    follows,
+    groups,
+    site_pages,
+    site_profile,
+    users,
+)

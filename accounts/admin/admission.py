@@ -3,16 +3,25 @@
 from collections.abc import Callable
 from datetime import datetime
 from functools import partial
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.conf import settings
 from django.contrib import admin, messages
 from django.db.models import DateTimeField, Model, QuerySet
 from django.http import HttpRequest
+from django.template.loader import render_to_string
 from django.utils import timezone
 from django.utils.html import format_html
-from django.utils.translation import ngettext
+from django.utils.translation import gettext as _
+from django.utils.translation import (
+    gettext_lazy,
+    gettext_noop,
+    ngettext,
+    ngettext_lazy,
+    pgettext,
+    pgettext_lazy,
+)
 
 from accounts import permissions, services
 from accounts.models import Application, Invitation, RefusedDomain, User
@@ -21,6 +30,15 @@ from accounts.selectors.waiting import APPROVE_PERMISSION
 from common.admin import DateTimePickerField, LargeTableAdmin
 from common.email_domains import to_ascii_domain
 from common.errors import ServiceError
+
+if TYPE_CHECKING:
+    from django_stubs_ext import StrOrPromise
+
+
+# Translators: The number counts applications.
+_APPROVED = ngettext_lazy("%(num)s approved", "%(num)s approved", "num")
+# Translators: The number counts applications.
+_REFUSED = ngettext_lazy("%(num)s refused", "%(num)s refused", "num")
 
 
 @admin.register(Application)
@@ -33,7 +51,7 @@ class ApplicationAdmin(LargeTableAdmin):
     def get_list_display(self, request: HttpRequest) -> tuple[str, ...]:
         return (*self.fields, "verified_by_provider") if settings.OIDC_ISSUER else self.fields
 
-    @admin.display(description="Address verified by the provider", boolean=True)
+    @admin.display(description=gettext_lazy("Address verified by the provider"), boolean=True)
     def verified_by_provider(self, application: Application) -> bool:
         return application.is_email_verified
 
@@ -44,25 +62,31 @@ class ApplicationAdmin(LargeTableAdmin):
         """
         return obj is None and super().has_change_permission(request)
 
-    @admin.action(description="Approve the selected applications", permissions=["change"])
+    @admin.action(
+        description=gettext_lazy("Approve the selected applications"), permissions=["change"]
+    )
     def approve(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
-        self._decide(request, queryset, services.approve_application, "approved")
+        self._decide(request, queryset, services.approve_application, _APPROVED)
 
-    @admin.action(description="Refuse the selected applications", permissions=["change"])
+    @admin.action(
+        description=gettext_lazy("Refuse the selected applications"), permissions=["change"]
+    )
     def refuse(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
-        self._decide(request, queryset, services.refuse_application, "refused")
+        self._decide(request, queryset, services.refuse_application, _REFUSED)
 
-    @admin.action(description="Refuse as spam, without a mail", permissions=["change"])
+    @admin.action(
+        description=gettext_lazy("Refuse as spam, without a mail"), permissions=["change"]
+    )
     def discard(self, request: HttpRequest, queryset: QuerySet[Application]) -> None:
         refuse = partial(services.refuse_application, with_mail=False)
-        self._decide(request, queryset, refuse, "refused")
+        self._decide(request, queryset, refuse, _REFUSED)
 
     def _decide(
         self,
         request: HttpRequest,
         queryset: QuerySet[Application],
         decide: Callable[[Application], User | None],
-        outcome: str,
+        outcome: "StrOrPromise",
     ) -> None:
         count = 0
         for application in queryset:
@@ -73,10 +97,10 @@ class ApplicationAdmin(LargeTableAdmin):
                 continue
             count += 1
             if user:
-                self.log_addition(request, user, "Approved the application.")
+                self.log_addition(request, user, gettext_noop("Approved the application."))
             else:
-                self.log_deletions(request, [application])  # type: ignore[arg-type]  # any iterable works
-        self.message_user(request, f"{count} {outcome}")
+                self.log_deletions(request, [application])
+        self.message_user(request, outcome % {"num": count})
 
 
 class AdmissionAdmin(LargeTableAdmin):
@@ -101,11 +125,13 @@ class AdmissionAdmin(LargeTableAdmin):
 def warn_of_withdrawn_invitations(request: HttpRequest, count: int) -> None:
     if count:
         text = ngettext(
-            "%d open invitation was withdrawn, because its maker may no longer invite.",
-            "%d open invitations were withdrawn, because their makers may no longer invite.",
+            "%(num)s open invitation was withdrawn, because its maker may no longer invite. People "
+            "who have not joined yet need a new link.",
+            "%(num)s open invitations were withdrawn, because their makers may no longer invite. "
+            "People who have not joined yet need a new link.",
             count,
         )
-        messages.warning(request, f"{text % count} People who have not joined yet need a new link.")
+        messages.warning(request, text % {"num": count})
 
 
 class FutureTimeField(DateTimePickerField):
@@ -113,7 +139,9 @@ class FutureTimeField(DateTimePickerField):
         super().validate(value)
         now = timezone.localtime()
         if value and value <= now:
-            raise forms.ValidationError(f"Choose a time in the future. It is now {now:%H:%M %Z}.")
+            raise forms.ValidationError(
+                _("Choose a time in the future. It is now %(time)s.") % {"time": f"{now:%H:%M %Z}"}
+            )
 
 
 @admin.register(Invitation)
@@ -133,25 +161,25 @@ class InvitationAdmin(AdmissionAdmin):
         invitations: QuerySet[Invitation] = super().get_queryset(request)
         return invitations.annotate(is_unauthorized=is_unauthorized())
 
-    @admin.display
+    @admin.display(description=pgettext_lazy("noun", "Link"))
     def link(self, invitation: Invitation) -> str:
         if getattr(invitation, "is_unauthorized", False):
-            return "(its maker may no longer invite)"
+            return _("(its maker may no longer invite)")
         if invitation.num_uses >= invitation.max_uses:
-            return "(used up)"
+            return pgettext("invitation", "(used up)")
         if invitation.expires_at <= timezone.now():
-            return "(expired)"
+            return pgettext("invitation", "(expired)")
         return format_html(
-            '<span class="invitation">{}/signup?invitation={}</span> '
-            '<button type="button" class="button" aria-live="polite" data-copy>Copy</button>',
+            '<span class="invitation">{}/signup?invitation={}</span> {}',
             settings.SITE_URL,
             invitation.code,
+            render_to_string("admin/accounts/copy_button.html"),
         )
 
     def save_model(self, request: HttpRequest, obj: Invitation, form: Any, change: bool) -> None:
         obj.created_by = str(request.user)
         super().save_model(request, obj, form, change)
-        self.message_user(request, format_html("Send this link: {}", self.link(obj)))
+        self.message_user(request, format_html(_("Send this link: {link}"), link=self.link(obj)))
 
 
 class DomainField(forms.CharField):

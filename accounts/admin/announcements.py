@@ -7,6 +7,9 @@ from django.contrib import admin
 from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils import timezone
+from django.utils.text import format_lazy
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext
 
 from accounts import permissions, services
 from accounts.admin.site_profile import ProfileInvalidatingAdmin
@@ -17,9 +20,9 @@ from common.text import markdown
 
 class AnnouncementForm(forms.ModelForm):  # type: ignore[type-arg]
     mark_unread = forms.BooleanField(
-        label="Show again",
+        label=gettext_lazy("Show again"),
         required=False,
-        help_text="Users who have dismissed it see it on Home again.",
+        help_text=gettext_lazy("Users who have dismissed it see it on Home again."),
     )
 
     class Meta:
@@ -29,15 +32,21 @@ class AnnouncementForm(forms.ModelForm):  # type: ignore[type-arg]
             "ends_at": DateTimePickerField,
         }
         help_texts: ClassVar = {
-            "text": "Each user sees it on Home until they dismiss it. "
-            f"You can use @names and #hashtags. {markdown.HELP_TEXT}",
-            "ends_at": "Without an end, it stays until you delete it.",
+            "text": format_lazy(
+                "{} {}",
+                gettext_lazy(
+                    "Each user sees it on Home until they dismiss it. You can use @names and "
+                    "#hashtags."
+                ),
+                markdown.HELP_TEXT,
+            ),
+            "ends_at": gettext_lazy("Without an end, it stays until you delete it."),
         }
 
     def clean(self) -> None:
         starts_at, ends_at = self.cleaned_data.get("starts_at"), self.cleaned_data.get("ends_at")
         if starts_at and ends_at and ends_at <= starts_at:
-            self.add_error("ends_at", "The end must be after the start.")
+            self.add_error("ends_at", _("The end must be after the start."))
 
 
 @admin.register(Announcement)
@@ -46,12 +55,14 @@ class AnnouncementAdmin(ProfileInvalidatingAdmin):
     form = AnnouncementForm
     list_display = ("__str__", "state", "starts_at", "ends_at")
 
-    @admin.display
+    @admin.display(description=gettext_lazy("State"))
     def state(self, announcement: Announcement) -> str:
         now = timezone.now()
         if announcement.starts_at > now:
-            return "scheduled"
-        return "ended" if announcement.ends_at and announcement.ends_at <= now else "current"
+            return pgettext("announcement", "scheduled")
+        if announcement.ends_at and announcement.ends_at <= now:
+            return pgettext("announcement", "ended")
+        return pgettext("announcement", "current")
 
     def get_fields(self, request: HttpRequest, obj: Announcement | None = None) -> Any:
         fields = ("text", "starts_at", "ends_at")
@@ -65,7 +76,7 @@ class AnnouncementAdmin(ProfileInvalidatingAdmin):
 
     def get_deleted_objects(self, objs: Any, request: HttpRequest) -> Any:
         """Lists only the announcements. Django would load and list every user's read mark."""
-        return [str(obj) for obj in objs], {"announcements": len(objs)}, set(), []
+        return [str(obj) for obj in objs], {self.opts.verbose_name_plural: len(objs)}, set(), []
 
     def delete_model(self, request: HttpRequest, obj: Announcement) -> None:
         services.delete_announcement(obj.id)

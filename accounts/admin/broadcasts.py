@@ -6,6 +6,7 @@ from django.contrib import admin, messages
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseRedirect
 from django.template.response import TemplateResponse
+from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from accounts.mail import lateness, texts
@@ -20,12 +21,12 @@ from common.ids import require_id
 @require_http_methods(["GET", "HEAD", "POST"])
 def notify_everybody(request: HttpRequest, tweet_id: str) -> HttpResponse:
     user = cast(User, request.user)
-    context = admin.site.each_context(request) | {"title": "Notify everybody", "id": tweet_id}
+    context = admin.site.each_context(request) | {"title": _("Notify everybody"), "id": tweet_id}
     try:
         id = require_id(tweet_id, "post")
         if request.method == "POST":
             broadcasts.start_broadcast(user, id)
-            messages.success(request, "Everybody is being notified.")
+            messages.success(request, _("Everybody is being notified."))
             return HttpResponseRedirect(f"/t/{id}")
         context |= {
             "text": format_text(broadcasts.get_tweet_to_broadcast(user, id)),

@@ -8,16 +8,33 @@ from django.contrib.auth import admin as auth_admin
 from django.contrib.auth.models import Group, Permission
 from django.db.models import QuerySet
 from django.http import HttpRequest
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts import services
 from accounts.admin.admission import warn_of_withdrawn_invitations
 from common.database.transactions import atomic
+from common.languages import ENGLISH, current_language
+from common.permissions import MODERATORS_GROUP
+
+_RIGHTS = {
+    "view": pgettext_lazy("permission", "Can view"),
+    "add": pgettext_lazy("permission", "Can add"),
+    "change": pgettext_lazy("permission", "Can change"),
+    "delete": pgettext_lazy("permission", "Can delete"),
+}
 
 admin.site.unregister(Group)
 
 
 @admin.register(Group)
 class GroupAdmin(auth_admin.GroupAdmin):
+    list_display = ("shown_name",)
+
+    @admin.display(description=gettext_lazy("Group"))
+    def shown_name(self, group: Group) -> str:
+        return _("Moderators") if group.name == MODERATORS_GROUP else group.name
+
     def formfield_for_manytomany(self, *args: Any, **kwargs: Any) -> Any:
         field: Any = super().formfield_for_manytomany(*args, **kwargs)
         field.label_from_instance = _format_permission
@@ -38,5 +55,14 @@ class GroupAdmin(auth_admin.GroupAdmin):
 
 
 def _format_permission(permission: Permission) -> str:
-    """Updates the name, because the database keeps the one that its model had at first."""
-    return re.sub(r"\buser$", "member", str(permission).replace("tweet", "post"))
+    """Names a permission, for which the database keeps the English name that it had at first.
+
+    Only the models of the admin have translated names. The others' permissions open nothing, and
+    appear as codes.
+    """
+    if current_language() == ENGLISH:
+        return re.sub(r"\buser$", "member", str(permission).replace("tweet", "post"))
+    model, right = permission.content_type.model_class(), permission.codename.partition("_")[0]
+    if model and admin.site.is_registered(model) and right in _RIGHTS:
+        return f"{permission.content_type} | {_RIGHTS[right]}"
+    return f"{permission.content_type.app_label}.{permission.codename}"

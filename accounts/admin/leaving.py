@@ -9,6 +9,8 @@ from django.contrib import admin, messages
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.template.response import TemplateResponse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, gettext_noop, ngettext
 
 from accounts import permissions
 from accounts.admin.admission import warn_of_withdrawn_invitations
@@ -27,9 +29,12 @@ MAX_SELECTED = 500
 
 class LeavingForm(forms.Form):
     reason = forms.CharField(
+        label=gettext_lazy("Reason"),
         max_length=500,
-        help_text="The moderators' log keeps it for good, so name nobody. It is not e-mailed.",
-        widget=forms.TextInput({"class": "vLargeTextField"}),
+        help_text=gettext_lazy(
+            "The moderators' log keeps it for good, so name nobody. It is not e-mailed."
+        ),
+        widget=forms.TextInput({"class": "vLargeTextField", "dir": "auto"}),
     )
 
 
@@ -71,7 +76,8 @@ def _mark_as_left(
             reason=reason,
         )
         if not member.has_left:
-            model_admin.log_change(request, member, f"Marked as left: {reason}")
+            text = gettext_noop("Marked as left")
+            model_admin.log_change(request, member, f"{text}: {reason}")
     return num_withdrawn
 
 
@@ -82,7 +88,7 @@ class _MembershipTask(MemberTask):
 
 
 class MarkAsLeft(_MembershipTask):
-    name, label = "mark_as_left", "Mark as left"
+    name, label = "mark_as_left", gettext_lazy("Mark as left")
     form_class = LeavingForm
 
     def is_offered(self) -> bool:
@@ -94,11 +100,11 @@ class MarkAsLeft(_MembershipTask):
     def perform(self, values: dict[str, Any]) -> HttpResponse:
         num_withdrawn = _mark_as_left(self.model_admin, self.request, self.member, values["reason"])
         warn_of_withdrawn_invitations(self.request, num_withdrawn)
-        return self.finish(f"@{self.member} has left. Their posts stay.")
+        return self.finish(_("@%(name)s has left. Their posts stay.") % {"name": self.member})
 
 
 class Readmit(_MembershipTask):
-    name, label = "readmit", "Readmit"
+    name, label = "readmit", gettext_lazy("Readmit")
 
     def is_offered(self) -> bool:
         return super().is_offered() and self.member.has_left
@@ -110,12 +116,15 @@ class Readmit(_MembershipTask):
             moderator=self.actor.username,
         )
         if self.member.has_left:
-            self.log("Readmitted.")
-        caveat = "" if self.member.is_active else ", but is still suspended"
-        return self.finish(f"@{self.member} is a member again{caveat}.")
+            self.log(gettext_noop("Readmitted."))
+        if self.member.is_active:
+            message = _("@%(name)s is a member again.")
+        else:
+            message = _("@%(name)s is a member again, but is still suspended.")
+        return self.finish(message % {"name": self.member})
 
 
-@admin.action(description="Mark the selected members as left", permissions=["change"])
+@admin.action(description=gettext_lazy("Mark the selected members as left"), permissions=["change"])
 def mark_selected_as_left(
     model_admin: "admin.ModelAdmin[User]", request: HttpRequest, queryset: QuerySet[User]
 ) -> HttpResponse | None:
@@ -123,11 +132,13 @@ def mark_selected_as_left(
     others = queryset.filter(handle=None, left_at=None).exclude(id=cast(User, request.user).id)
     members = list(others.order_by("username")[: MAX_SELECTED + 1])
     if not members:
-        problem = "Nothing changed. Select other members of this site who have not left."
+        problem = _("Nothing changed. Select other members of this site who have not left.")
         model_admin.message_user(request, problem, messages.ERROR)
         return None
     if len(members) > MAX_SELECTED:
-        problem = f"Nothing changed. Select at most {MAX_SELECTED} members at a time."
+        problem = _("Nothing changed. Select at most %(limit)s members at a time.") % {
+            "limit": MAX_SELECTED
+        }
         model_admin.message_user(request, problem, messages.ERROR)
         return None
 
@@ -148,6 +159,8 @@ def mark_selected_as_left(
         else:
             num_marked += 1
     if num_marked:
-        model_admin.message_user(request, f"{num_marked} marked as left")
+        # Translators: The number counts members.
+        message = ngettext("%(num)s marked as left", "%(num)s marked as left", num_marked)
+        model_admin.message_user(request, message % {"num": num_marked})
     warn_of_withdrawn_invitations(request, num_withdrawn)
     return None

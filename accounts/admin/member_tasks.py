@@ -5,7 +5,7 @@ To add one, subclass `MemberTask`, and list it in `accounts.admin.users.TASKS`. 
 """
 
 from abc import ABC, abstractmethod
-from typing import Any, ClassVar, cast
+from typing import TYPE_CHECKING, Any, ClassVar, cast
 
 from django import forms
 from django.contrib import admin
@@ -14,24 +14,32 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.template.response import TemplateResponse
 from django.utils.text import capfirst
+from django.utils.translation import gettext_lazy, pgettext
 
 from accounts.models import User
 from common.database.transactions import atomic
 from common.errors import Forbidden, ServiceError
+from common.field_errors import name_problem
 from common.ids import parse_id
+
+if TYPE_CHECKING:
+    from django_stubs_ext import StrOrPromise
 
 
 class ReasonForm(forms.Form):
     reason = forms.CharField(
+        label=gettext_lazy("Reason"),
         max_length=500,
-        help_text="Explain how you verified that this request came from the owner. It is logged.",
-        widget=forms.TextInput({"class": "vLargeTextField"}),
+        help_text=gettext_lazy(
+            "Explain how you verified that this request came from the owner. It is logged."
+        ),
+        widget=forms.TextInput({"class": "vLargeTextField", "dir": "auto"}),
     )
 
 
 class MemberTask(ABC):
     name: ClassVar[str]  # the end of the URL, and the name of the template
-    label: ClassVar[str]
+    label: ClassVar["StrOrPromise"]
     form_class: ClassVar[type[forms.Form]] = forms.Form
 
     def __init__(
@@ -77,7 +85,8 @@ class MemberTask(ABC):
             if not (form.is_bound and error.fields and error.fields.keys() <= form.fields.keys()):
                 return task.render(refusal=capfirst(error.message))
             for name, problems in error.fields.items():
-                form.add_error(name, f"This {problems[0]}.")
+                subject = pgettext("stands for: this entry", "This")
+                form.add_error(name, f"{name_problem(subject, problems[0])}.")
         return task.render(form=form)
 
     def render(self, **context: Any) -> HttpResponse:
@@ -88,9 +97,11 @@ class MemberTask(ABC):
             self.model_admin.admin_site.each_context(self.request) | context,
         )
 
-    def log(self, text: str) -> None:
-        """Adds a line to the member's history."""
-        self.model_admin.log_change(self.request, self.member, text)
+    def log(self, text: str, reason: str = "") -> None:
+        """Adds a line to the member's history. Mark `text` with `gettext_noop`."""
+        self.model_admin.log_change(
+            self.request, self.member, f"{text}: {reason}" if reason else text
+        )
 
     def finish(self, message: str) -> HttpResponse:
         self.model_admin.message_user(self.request, message)

@@ -5,6 +5,8 @@ from typing import Any
 from django import forms
 from django.conf import settings
 from django.http import HttpResponse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, gettext_noop
 
 from accounts.admin.member_tasks import MemberTask, ReasonForm
 from accounts.models import User
@@ -18,22 +20,26 @@ from common.errors import Conflict
 
 def describe_voided_link(member: User) -> str:
     """Returns a sentence for a task that ends the sessions. `member` must predate that task."""
-    return " The password link is void, so make another one." if has_exclusive_link(member) else ""
+    if not has_exclusive_link(member):
+        return ""
+    return " " + _("The password link is void, so make another one.")
 
 
 class LinkForm(ReasonForm):
     is_stolen = forms.BooleanField(
-        label="Somebody else knows the password",
+        label=gettext_lazy("Somebody else knows the password"),
         required=False,
-        help_text="The old password stops working at once, and no other link is mailed while yours "
-        "is open. If the thief has changed the e-mail address or added a second factor, undo that "
-        "next, and then make another link.",
+        help_text=gettext_lazy(
+            "The old password stops working at once, and no other link is mailed while yours is "
+            "open. If the thief has changed the e-mail address or added a second factor, undo that "
+            "next, and then make another link."
+        ),
     )
 
 
 class MakePasswordLink(MemberTask):
     name = "password_link"
-    label = "Make a password link"
+    label = gettext_lazy("Make a password link")
     form_class = LinkForm
 
     def check(self) -> None:
@@ -42,8 +48,10 @@ class MakePasswordLink(MemberTask):
         epoch = str(self.member.session_epoch)
         if self.request.POST.get("epoch", epoch) != epoch:
             raise Conflict(
-                "no new link was made, because this form is out of date. A link that you have "
-                "copied still works, unless it was used or replaced"
+                _(
+                    "no new link was made, because this form is out of date. A link that you have "
+                    "copied still works, unless it was used or replaced"
+                )
             )
 
     def perform(self, values: dict[str, Any]) -> HttpResponse:
@@ -51,6 +59,6 @@ class MakePasswordLink(MemberTask):
         token = make_password_link(
             user_id=self.member.id, maker=self.actor, is_stolen=values["is_stolen"]
         )
-        self.log(f"Made a password link: {values['reason']}")
+        self.log(gettext_noop("Made a password link"), values["reason"])
         url = self.request.build_absolute_uri(f"{settings.SITE_URL}/forgot?link={token}")
         return self.render(link=url)

@@ -5,6 +5,8 @@ from typing import Any
 from django import forms
 from django.conf import settings
 from django.http import HttpResponse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, gettext_noop, pgettext_lazy
 
 from accounts.admin.member_tasks import MemberTask, ReasonForm
 from accounts.models import Identity
@@ -14,19 +16,22 @@ from common.errors import ServiceError
 
 
 class SubjectForm(ReasonForm):
-    subject = forms.CharField(max_length=MAX_SUBJECT_LENGTH)
+    subject = forms.CharField(
+        label=pgettext_lazy("a person's id at the provider", "Subject"),
+        max_length=MAX_SUBJECT_LENGTH,
+    )
     field_order = ("subject", "reason")
 
     def clean_subject(self) -> str:
         subject: str = self.cleaned_data["subject"]
         if not is_subject(subject):
-            raise forms.ValidationError("This subject has characters that are not allowed.")
+            raise forms.ValidationError(_("This subject has characters that are not allowed."))
         return subject
 
 
 class UnlinkIdentity(MemberTask):
     name = "unlink_sso"
-    label = "Unlink single sign-on"
+    label = gettext_lazy("Unlink single sign-on")
     form_class = ReasonForm
 
     def check(self) -> None:
@@ -44,13 +49,13 @@ class UnlinkIdentity(MemberTask):
 
     def perform(self, values: dict[str, Any]) -> HttpResponse:
         identity_help.unlink_by_staff(user_id=self.member.id, maker=self.actor)
-        self.log(f"Unlinked single sign-on: {values['reason']}")
-        return self.finish(f"@{self.member} is unlinked, and logged out.")
+        self.log(gettext_noop("Unlinked single sign-on"), values["reason"])
+        return self.finish(_("@%(name)s is unlinked, and logged out.") % {"name": self.member})
 
 
 class LinkIdentity(MemberTask):
     name = "link_sso"
-    label = "Link single sign-on"
+    label = gettext_lazy("Link single sign-on")
     form_class = SubjectForm
 
     def check(self) -> None:
@@ -66,8 +71,11 @@ class LinkIdentity(MemberTask):
         identity_help.link_by_staff(
             user_id=self.member.id, subject=values["subject"], maker=self.actor
         )
-        self.log(f"Linked single sign-on: {values['reason']}")
-        return self.finish(f"@{self.member} now logs in with {settings.OIDC_NAME}.")
+        self.log(gettext_noop("Linked single sign-on"), values["reason"])
+        return self.finish(
+            _("@%(name)s now logs in with %(provider)s.")
+            % {"name": self.member, "provider": settings.OIDC_NAME}
+        )
 
 
 def _is_possible(task: MemberTask) -> bool:

@@ -5,6 +5,8 @@ from typing import Any
 from django.contrib import admin
 from django.db.models import TextField
 from django.http import HttpRequest
+from django.utils.text import format_lazy
+from django.utils.translation import gettext_lazy
 
 from accounts import permissions
 from accounts.admin.site_profile import ProfileInvalidatingAdmin
@@ -12,7 +14,11 @@ from accounts.models import SitePage
 from common.admin import LongTextAdmin, MultilineField
 from common.text import markdown
 
-_HELP_TEXT = f"<b>Anybody can read this page, also on a members-only site.</b> {markdown.HELP_TEXT}"
+_HELP_TEXT = format_lazy(
+    "<b>{}</b> {}",
+    gettext_lazy("Anybody can read this page, also on a members-only site."),
+    markdown.HELP_TEXT,
+)
 _PATHS = {"front": "/?preview", "about": "/about"}
 
 

@@ -7,6 +7,8 @@ from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.template.response import TemplateResponse
 from django.urls import URLPattern, path
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop, ngettext
 
 from accounts import permissions, services
 from accounts.admin.site_profile_form import SiteProfileForm
@@ -14,6 +16,7 @@ from accounts.models import SiteImage, SiteProfile
 from common.admin import LargeTableAdmin, receive_upload
 from common.database.transactions import on_commit
 from common.errors import Invalid, Unavailable
+from common.field_errors import name_problem
 from common.limits.media import MAX_VIDEO_BYTES
 from common.site import profile as site_profile
 from common.site.palette import DARK, LIGHT, derive_palette
@@ -54,22 +57,26 @@ class SiteProfileAdmin(LargeTableAdmin):
                 fields, logo=values["logo"], removes_logo=values["removes_logo"]
             )
         except Invalid as error:
-            form.add_error("logo", f"The logo {error.fields['logo'][0]}.")
+            problem = name_problem(_("The logo"), error.fields["logo"][0])
+            form.add_error("logo", f"{problem}.")
         except Unavailable:
-            form.add_error("logo", "The logo cannot be processed now. Try again in a moment.")
+            form.add_error("logo", _("The logo cannot be processed now. Try again in a moment."))
         else:
-            self.log_change(request, profile, "Changed.")
+            self.log_change(request, profile, gettext_noop("Changed."))
             seconds = site_profile.CACHE_SECONDS
-            self.message_user(
-                request, f"Saved. All pages show the change within {seconds} seconds."
+            message = ngettext(
+                "Saved. All pages show the change within %(num)s second.",
+                "Saved. All pages show the change within %(num)s seconds.",
+                seconds,
             )
+            self.message_user(request, message % {"num": seconds})
         return not form.errors
 
     def _render(
         self, request: HttpRequest, form: SiteProfileForm, profile: SiteProfile
     ) -> HttpResponse:
         digest = SiteImage.objects.filter(kind="192").values_list("digest", flat=True).first()
-        themes = {"Light theme": LIGHT, "Dark theme": DARK} if profile.accent else {}
+        themes = {_("Light theme"): LIGHT, _("Dark theme"): DARK} if profile.accent else {}
         context = {
             "title": str(profile),
             "form": form,

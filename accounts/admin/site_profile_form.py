@@ -6,6 +6,9 @@ from typing import Any, ClassVar
 from django import forms
 from django.conf import settings
 from django.core.validators import RegexValidator
+from django.utils.text import format_lazy
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from accounts.models import SiteProfile
 from common.limits.media import MAX_LOGO_BYTES, MEGABYTE
@@ -13,14 +16,14 @@ from common.site import profile
 from common.site.palette import COLOUR_PATTERN
 from common.text.invisible import is_invisible
 
-_MAX_LOGO_SIZE = f"{MAX_LOGO_BYTES // MEGABYTE} MB"
+_MAX_LOGO_MB = MAX_LOGO_BYTES // MEGABYTE
 
 
 class LineField(forms.CharField):
     default_validators = [  # noqa: RUF012 Django declares it as an instance variable
         RegexValidator(
             r"[\x00-\x1f\x7f-\x9f\u2028\u2029]",
-            "Enter one line of text, without control characters.",
+            gettext_lazy("Enter one line of text, without control characters."),
             inverse_match=True,
         )
     ]
@@ -44,18 +47,24 @@ class ColourField(forms.CharField):
         digits = text.lower().removeprefix("#")
         colour = "#" + ("".join(digit * 2 for digit in digits) if len(digits) == 3 else digits)
         if not re.fullmatch(COLOUR_PATTERN, colour):
-            raise forms.ValidationError("Enter the colour in hexadecimal, such as #ffcc00.")
+            raise forms.ValidationError(_("Enter the colour in hexadecimal, such as #ffcc00."))
         return colour
 
 
 class SiteProfileForm(forms.ModelForm):  # type: ignore[type-arg]
     logo = forms.FileField(
+        label=gettext_lazy("Logo"),
         required=False,
         widget=forms.FileInput({"accept": "image/png,image/jpeg,image/webp"}),
-        help_text=f"A PNG, JPEG or WebP of up to {_MAX_LOGO_SIZE}. A square of 512 pixels or more "
-        "works best. Transparent parts become white.",
+        help_text=format_lazy(
+            gettext_lazy(
+                "A PNG, JPEG or WebP of up to {limit} MB. A square of 512 pixels or more works "
+                "best. Transparent parts become white."
+            ),
+            limit=_MAX_LOGO_MB,
+        ),
     )
-    removes_logo = forms.BooleanField(required=False, label="Remove the logo")
+    removes_logo = forms.BooleanField(required=False, label=gettext_lazy("Remove the logo"))
     field_order = ("name", "logo", "removes_logo", "accent")
 
     class Meta:
@@ -67,25 +76,37 @@ class SiteProfileForm(forms.ModelForm):  # type: ignore[type-arg]
             "headline": LineField,
             "description": ParagraphField,
         }
-        labels: ClassVar = {"accent": "Colour"}
+        labels: ClassVar = {"accent": gettext_lazy("Colour")}
         widgets: ClassVar = {
-            "name": forms.TextInput({"placeholder": settings.SITE_NAME}),
-            "accent": forms.TextInput({"placeholder": profile.DEFAULT_ACCENT, "data-colour": ""}),
-            "headline": forms.TextInput({"placeholder": profile.DEFAULT_HEADLINE}),
-            "description": forms.Textarea({"rows": 3}),
+            "name": forms.TextInput({"placeholder": settings.SITE_NAME, "dir": "auto"}),
+            "accent": forms.TextInput(
+                {
+                    "placeholder": profile.DEFAULT_ACCENT,
+                    "data-colour": gettext_lazy("Pick a colour"),
+                }
+            ),
+            "headline": forms.TextInput(
+                {"placeholder": gettext_lazy(profile.DEFAULT_HEADLINE), "dir": "auto"}
+            ),
+            "description": forms.Textarea({"rows": 3, "dir": "auto"}),
         }
         help_texts: ClassVar = {
-            "name": "Pages, e-mails and apps show it.",
-            "accent": "Links and buttons use it. Each theme darkens or lightens it until text is "
-            "readable.",
-            "headline": "The heading of the front page.",
-            "description": "The front page, apps and previews of shared links show it.",
+            "name": gettext_lazy("Pages, e-mails and apps show it."),
+            "accent": gettext_lazy(
+                "Links and buttons use it. Each theme darkens or lightens it until text is "
+                "readable."
+            ),
+            "headline": gettext_lazy("The heading of the front page."),
+            "description": gettext_lazy(
+                "The front page, apps and previews of shared links show it."
+            ),
         }
 
     def clean_logo(self) -> bytes | None:
         file = self.cleaned_data["logo"]
         if file and file.size > MAX_LOGO_BYTES:
             raise forms.ValidationError(
-                f"The logo is too large: it may have {_MAX_LOGO_SIZE} at most."
+                _("The logo is too large: it may have %(limit)s MB at most.")
+                % {"limit": _MAX_LOGO_MB}
             )
         return file.read() if file else None

@@ -5,6 +5,8 @@ from collections.abc import Sequence
 from django.contrib import admin
 from django.db.models import Q, QuerySet
 from django.http import HttpRequest
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext
 
 from accounts.models import User
 from accounts.selectors.roles import CUSTOM, MEMBER, format_role, list_roles
@@ -17,7 +19,8 @@ _CONDITION_BY_STATE = {
 
 
 class RoleFilter(admin.SimpleListFilter):
-    title = parameter_name = "role"
+    title = gettext_lazy("role")
+    parameter_name = "role"
 
     def lookups(
         self, request: HttpRequest, model_admin: "admin.ModelAdmin[User]"
@@ -34,12 +37,17 @@ class RoleFilter(admin.SimpleListFilter):
 
 
 class StateFilter(admin.SimpleListFilter):
-    title = parameter_name = "state"
+    title = gettext_lazy("state")
+    parameter_name = "state"
 
     def lookups(
         self, request: HttpRequest, model_admin: "admin.ModelAdmin[User]"
     ) -> Sequence[tuple[str, str]]:
-        return [("active", "Active"), ("left", "Has left"), ("suspended", "Suspended")]
+        return [
+            ("active", pgettext("state", "Active")),
+            ("left", _("Has left")),
+            ("suspended", pgettext("state", "Suspended")),
+        ]
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[User]) -> QuerySet[User]:
         return queryset.filter(_CONDITION_BY_STATE.get(self.value() or "", Q()))

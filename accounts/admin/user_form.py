@@ -3,7 +3,9 @@
 from typing import Any
 
 from django import forms
-from django.utils.text import capfirst
+from django.utils.text import capfirst, format_lazy
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from rest_framework.exceptions import ValidationError
 
 from accounts.profiles import (
@@ -35,14 +37,14 @@ _MEMBER_TEXTS = {"display_name", "bio", "location"}.union(*CUSTOM_FIELD_ROWS)
 
 
 def _name_input(row: int) -> forms.CharField:
-    label = f"Custom field {row}"
+    label = format_lazy(gettext_lazy("Custom field {number}"), number=row)
     return forms.CharField(
         label=label, max_length=MAX_FIELD_NAME_LENGTH, initial="", required=False
     )
 
 
 def _value_input(row: int) -> forms.CharField:
-    label = f"Value {row}"
+    label = format_lazy(gettext_lazy("Value {number}"), number=row)
     return forms.CharField(
         label=label, max_length=MAX_FIELD_VALUE_LENGTH, initial="", required=False
     )
@@ -58,24 +60,32 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
     """
 
     role = forms.ChoiceField(
-        label="Role",
+        label=gettext_lazy("Role"),
         required=False,
-        help_text="Moderators handle reports, applications and invitations. Administrators can do "
-        "everything. After a change, the member's link to the admin follows at their next visit "
-        "to Settings.",
+        help_text=gettext_lazy(
+            "Moderators handle reports, applications and invitations. Administrators can do "
+            "everything. After a change, the member's link to the admin follows at their next "
+            "visit to Settings."
+        ),
     )
     name_1, value_1 = _name_input(1), _value_input(1)
     name_2, value_2 = _name_input(2), _value_input(2)
     name_3, value_3 = _name_input(3), _value_input(3)
     name_4, value_4 = _name_input(4), _value_input(4)
     new_username = forms.CharField(
+        label=gettext_lazy("New username"),
         required=False,
         initial="",
-        help_text="The present name then leads nowhere, and nobody can take it. If the account is "
-        "shared with other servers, some of them keep showing that name.",
+        help_text=gettext_lazy(
+            "The present name then leads nowhere, and nobody can take it. If the account is shared "
+            "with other servers, some of them keep showing that name."
+        ),
     )
     revoke_former_names = forms.BooleanField(
-        required=False, initial=False, help_text="They stop leading to this account."
+        label=gettext_lazy("Revoke former names"),
+        required=False,
+        initial=False,
+        help_text=gettext_lazy("They stop leading to this account."),
     )
 
     class Meta:
@@ -165,7 +175,7 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
         texts = {name: self.cleaned_data[name] for name in row if name not in self.errors}
         for name, text in texts.items():
             if name == row[0] and not text and any(texts.values()):
-                self.add_error(name, "Fill in the name, or clear the value.")
+                self.add_error(name, _("Fill in the name, or clear the value."))
             try:
                 check_profile(fields=[ProfileField(text, "")])
             except Invalid as error:

@@ -1,4 +1,4 @@
-"""Admin pages for users and follows.
+"""Admin pages for users.
 
 Changes that publish events go through `services`.
 Django's own deletion is off: see `accounts.admin.former_members`.
@@ -6,18 +6,26 @@ Django's own deletion is off: see `accounts.admin.former_members`.
 
 from collections.abc import Callable
 from functools import partial
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.conf import settings
 from django.contrib import admin, messages
-from django.db.models import Model, Q, QuerySet
+from django.db.models import Model, QuerySet
 from django.forms import ModelForm
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import URLPattern, path, reverse
 from django.utils.formats import date_format
 from django.utils.timezone import localtime
+from django.utils.translation import gettext as _
+from django.utils.translation import (
+    gettext_lazy,
+    gettext_noop,
+    ngettext_lazy,
+    pgettext,
+    pgettext_lazy,
+)
 
-from accounts import permissions, selectors, services
+from accounts import permissions, services
 from accounts.admin.admission import warn_of_withdrawn_invitations
 from accounts.admin.email_change import ChangeEmail
 from accounts.admin.factor_reset import ResetFactors
@@ -29,17 +37,21 @@ from accounts.admin.single_sign_on import LinkIdentity, UnlinkIdentity
 from accounts.admin.user_filters import RoleFilter, StateFilter
 from accounts.admin.user_form import CUSTOM_FIELD_ROWS, UserForm
 from accounts.mail import texts
-from accounts.models import Follow, FormerUsername, Invitation, User, UserQuerySet
+from accounts.models import FormerUsername, Invitation, User, UserQuerySet
 from accounts.profiles import load_fields
 from accounts.selectors.former_emails import select_former_emails
 from accounts.selectors.invitations import is_open
-from accounts.selectors.roles import format_role, with_roles
+from accounts.selectors.roles import ADMINISTRATOR, MEMBER, MODERATOR, format_role, with_roles
 from accounts.services import renaming, roles
 from common.admin import LargeTableAdmin, format_admin_time
 from common.email_domains import with_ascii_domain
 from common.errors import ServiceError
 from common.ids import parse_id_unless_username
 from grpc_services.domain.constants import PROFILE_TEXTS
+
+if TYPE_CHECKING:
+    from django_stubs_ext import StrOrPromise
+
 
 # The buttons on a member's page, in their order.
 TASKS: tuple[type[MemberTask], ...] = (
@@ -66,6 +78,22 @@ _DETAIL_FIELDS = (
     *("id", "email_state", "posts", "followers", "following"),
     *("joined", "invitation", "suspended_at"),
 )
+# Translators: The number counts members.
+_SUSPENDED = ngettext_lazy("%(num)s suspended", "%(num)s suspended", "num")
+# Translators: The number counts members.
+_RESTORED = ngettext_lazy("%(num)s restored", "%(num)s restored", "num")
+# Translators: The number counts members.
+_TRUSTED = ngettext_lazy(
+    "%(num)s can now ask for a new password", "%(num)s can now ask for a new password", "num"
+)
+_ROLE_CHANGES = {
+    # Translators: The history puts this into Django's sentence "Changed {fields}."
+    MEMBER: gettext_noop("the role to Member"),
+    # Translators: The history puts this into Django's sentence "Changed {fields}."
+    MODERATOR: gettext_noop("the role to Moderator"),
+    # Translators: The history puts this into Django's sentence "Changed {fields}."
+    ADMINISTRATOR: gettext_noop("the role to Administrator"),
+}
 
 
 @admin.register(User)
@@ -79,89 +107,100 @@ class UserAdmin(LargeTableAdmin):
     list_filter = (RoleFilter, StateFilter)
     show_facets = admin.ShowFacets.NEVER
     search_fields = ("username",)
-    search_help_text = (
-        "an id, an e-mail address, or the start of a username or of a word in a display name"
+    search_help_text = gettext_lazy(
+        "An id, an e-mail address, or the start of a username or of a word in a display name"
     )
     actions = ("suspend", "restore", mark_selected_as_left, "trust_email")
     readonly_fields = (*_SUMMARY_FIELDS, "former_names", *_DETAIL_FIELDS)
 
-    @admin.display(description="name")
+    @admin.display(description=gettext_lazy("Name"))
     def shown_name(self, user: User) -> str:
         return user.name_for_display
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Role"))
     def role(self, user: Any) -> str:
         return "" if user.is_remote else format_role(user.role)
 
-    @admin.display(description="two-step log-in")
+    @admin.display(description=gettext_lazy("Two-step log-in"))
     def two_step_login(self, user: User) -> str:
-        return "on" if user.two_factor else "off"
+        if user.two_factor:
+            return pgettext("two-step log-in", "on")
+        return pgettext("two-step log-in", "off")
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Last seen"))
     def last_seen(self, user: User) -> str:
-        return date_format(localtime(user.last_login), "j M Y") if user.last_login else "-"
+        day_format = pgettext("date format", "j M Y")
+        return date_format(localtime(user.last_login), day_format) if user.last_login else "-"
 
-    @admin.display(description="username")
+    @admin.display(description=gettext_lazy("Username"))
     def name(self, user: User) -> str:
         return user.public_name
 
-    @admin.display(description="e-mail address")
+    @admin.display(description=gettext_lazy("E-mail address"))
     def email_address(self, user: User) -> str:
         return "" if user.is_remote else user.email
 
-    @admin.display(description="former e-mail addresses")
+    @admin.display(description=gettext_lazy("Former e-mail addresses"))
     def former_addresses(self, user: User) -> str:
         rows = select_former_emails().filter(user_id=user.id)
-        return (
-            "\n".join(f"{row.email}, until {format_admin_time(row.replaced_at)}" for row in rows)
-            or "-"
-        )
+        line = _("%(email)s, until %(time)s")
+        lines = [
+            line % {"email": row.email, "time": format_admin_time(row.replaced_at)} for row in rows
+        ]
+        return "\n".join(lines) or "-"
 
-    @admin.display
+    @admin.display(description=gettext_lazy("State"))
     def state(self, user: User) -> str:
+        # Nobody can confirm an address on a site without mail.
+        is_unconfirmed = texts.can_send() and not (user.has_trusted_email or user.is_remote)
         states = {
-            "suspended": not user.is_active,
-            "has left": user.has_left,
-            "hidden": user.limited,
-            # Nobody can confirm an address on a site without mail.
-            "unconfirmed": texts.can_send() and not (user.has_trusted_email or user.is_remote),
-            "on another server": user.is_remote,
+            pgettext("account", "suspended"): not user.is_active,
+            pgettext("account", "has left"): user.has_left,
+            pgettext("account", "hidden"): user.limited,
+            pgettext("account", "unconfirmed"): is_unconfirmed,
+            _("on another server"): user.is_remote,
         }
-        return ", ".join(label for label, applies in states.items() if applies) or "active"
+        labels = [label for label, applies in states.items() if applies]
+        return ", ".join(labels) or pgettext("account", "active")
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Posts"))
     def posts(self, user: User) -> int:
         return user.num_tweets
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Followers"))
     def followers(self, user: User) -> int:
         return user.num_followers
 
-    @admin.display
+    @admin.display(description=pgettext_lazy("number of followed accounts", "Following"))
     def following(self, user: User) -> int:
         return user.num_following
 
-    @admin.display
+    @admin.display(description=pgettext_lazy("date", "Joined"))
     def joined(self, user: User) -> str:
         return format_admin_time(user.created_at)
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Custom fields"))
     def custom_fields(self, user: User) -> str:
         return "\n".join(f"{name}: {value}" for name, value in load_fields(user.fields))
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Former names"))
     def former_names(self, user: User) -> str:
         rows = FormerUsername.objects.filter(user_id=user.id)
-        return ", ".join(row.username + (" (revoked)" if row.is_revoked else "") for row in rows)
+        revoked = _("%(name)s (revoked)")
+        return ", ".join(
+            revoked % {"name": row.username} if row.is_revoked else row.username for row in rows
+        )
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[User]:
         return with_roles(super().get_queryset(request))
 
     def get_action_choices(self, request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
         """Warns in the name of the action, because it has no form."""
-        warning = " (remote people lose their follows)" if settings.FEDERATION != "off" else ""
         choices = super().get_action_choices(request, *args, **kwargs)
-        return [(name, label + warning if name == "suspend" else label) for name, label in choices]
+        if settings.FEDERATION == "off":
+            return choices
+        warning = _("Suspend the selected members (remote people lose their follows)")
+        return [(name, warning if name == "suspend" else label) for name, label in choices]
 
     def get_urls(self) -> list[URLPattern]:
         routes = [
@@ -177,7 +216,7 @@ class UserAdmin(LargeTableAdmin):
     def changelist_view(
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
     ) -> HttpResponse:
-        return super().changelist_view(request, {"title": "Members"})
+        return super().changelist_view(request, {"title": _("Members")})
 
     def render_change_form(
         self, request: HttpRequest, context: dict[str, Any], *args: Any, **kwargs: Any
@@ -205,8 +244,8 @@ class UserAdmin(LargeTableAdmin):
         details = [name for name in _DETAIL_FIELDS if not (is_remote and name == "email_state")]
         return (
             (None, {"fields": summary}),
-            ("Profile and username", {"fields": profile, "classes": ["collapse"]}),
-            ("Details", {"fields": details, "classes": ["collapse"]}),
+            (_("Profile and username"), {"fields": profile, "classes": ["collapse"]}),
+            (_("Details"), {"fields": details, "classes": ["collapse"]}),
         )
 
     def get_search_results(
@@ -276,44 +315,46 @@ class UserAdmin(LargeTableAdmin):
         entries = super().construct_change_message(request, form, formsets, add)
         if role := form.cleaned_data.get("role"):
             labels = entries[0]["changed"]["fields"]
-            labels[labels.index("Role")] = f"the role to {format_role(role)}"
+            change = _ROLE_CHANGES.get(role) or f"the role to {format_role(role)}"
+            labels[labels.index("Role")] = change
         return entries
 
     def response_change(self, request: HttpRequest, obj: User) -> HttpResponse:
         """Leaves the admin after an administrator steps down, because it may now refuse them."""
         if obj.id == request.user.pk and not User.objects.get(id=obj.id).is_administrator:
-            self.message_user(request, "You no longer administer this site.")
+            self.message_user(request, _("You no longer administer this site."))
             return HttpResponseRedirect("/moderate?stepped_down")
         return super().response_change(request, obj)
 
-    @admin.action(description="Suspend the selected members", permissions=["change"])
+    @admin.action(description=gettext_lazy("Suspend the selected members"), permissions=["change"])
     def suspend(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
         usernames = list(queryset.values_list("username", flat=True))
         invitations = Invitation.objects.filter(is_open(), created_by__in=usernames)
         num_before = invitations.count()
-        self._apply_to_users(request, queryset, services.suspend, "suspended")
+        self._apply_to_users(request, queryset, services.suspend, _SUSPENDED)
         warn_of_withdrawn_invitations(request, num_before - invitations.count())
 
-    @admin.action(description="Restore the selected members", permissions=["change"])
+    @admin.action(description=gettext_lazy("Restore the selected members"), permissions=["change"])
     def restore(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
-        self._apply_to_users(request, queryset, services.restore, "restored")
+        self._apply_to_users(request, queryset, services.restore, _RESTORED)
 
-    @admin.action(description="Trust the e-mail address for a new password", permissions=["change"])
+    @admin.action(
+        description=gettext_lazy("Trust the e-mail address for a new password"),
+        permissions=["change"],
+    )
     def trust_email(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
         def trust(*, user_id: int, by_superuser: bool, moderator: str) -> None:
             services.trust_email(user_id=user_id, by_superuser=by_superuser, maker=moderator)
-            self.log_change(request, User(id=user_id), "Trusted the e-mail address.")
+            self.log_change(request, User(id=user_id), gettext_noop("Trusted the e-mail address."))
 
-        self._apply_to_users(
-            request, queryset.filter(handle=None), trust, "can now ask for a new password"
-        )
+        self._apply_to_users(request, queryset.filter(handle=None), trust, _TRUSTED)
 
     def _apply_to_users(
         self,
         request: HttpRequest,
         queryset: QuerySet[User],
         action: Callable[..., Any],
-        outcome: str,
+        outcome: "StrOrPromise",
     ) -> None:
         count = 0
         for user in queryset.only("username", "handle"):
@@ -327,29 +368,8 @@ class UserAdmin(LargeTableAdmin):
                 self.message_user(request, f"{user.public_name}: {error.message}", messages.ERROR)
             else:
                 count += 1
-        self.message_user(request, f"{count} {outcome}")
+        self.message_user(request, outcome % {"num": count})
 
 
 def _is_superuser(request: HttpRequest) -> bool:
     return getattr(request.user, "is_superuser", False)
-
-
-@admin.register(Follow)
-class FollowAdmin(LargeTableAdmin):
-    staff_may = permissions.STAFF_MAY["follow"]
-    actions = None
-    list_display = ("follower", "following", "created_at")
-    list_select_related = ("follower", "following")
-    search_fields = ("follower",)
-    search_help_text = "the id or the username of the follower or the followed user"
-
-    def get_search_results(
-        self, request: HttpRequest, queryset: QuerySet[Follow], search_term: str
-    ) -> tuple[QuerySet[Follow], bool]:
-        term = search_term.strip()
-        if not term:
-            return queryset, False
-        user_id = parse_id_unless_username(term)
-        if user_id is None:
-            user_id = next((user.id for user in selectors.get_accounts_named([term])), None)
-        return queryset.filter(Q(follower_id=user_id) | Q(following_id=user_id)), False

@@ -3,6 +3,8 @@
 from datetime import timedelta
 
 from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from accounts.models import QueuedMail, ResetRequest
 
@@ -23,5 +25,12 @@ def format_count(count: int) -> str:
 
 
 def format_late(count: int) -> str:
-    subject = "1 e-mail has" if count == 1 else f"{format_count(count)} e-mails have"
-    return f"{subject} waited for over {LATE_MINUTES} minutes."
+    if count < MAX_COUNT:
+        text = ngettext(
+            "%(num)s e-mail has waited for over %(minutes)s minutes.",
+            "%(num)s e-mails have waited for over %(minutes)s minutes.",
+            count,
+        )
+    else:
+        text = _("%(num)s or more e-mails have waited for over %(minutes)s minutes.")
+    return text % {"num": min(count, MAX_COUNT), "minutes": LATE_MINUTES}

@@ -5,6 +5,7 @@ from typing import ClassVar
 from django.db import models
 from django.utils import timezone
 from django.utils.text import Truncator
+from django.utils.translation import gettext_lazy
 
 from accounts.models.users import User
 
@@ -19,12 +20,16 @@ class AnnouncementQuerySet(models.QuerySet["Announcement"]):
 
 class Announcement(models.Model):
     # in Markdown
-    text = models.TextField(max_length=2000)
-    starts_at = models.DateTimeField(default=timezone.now)
-    ends_at = models.DateTimeField(null=True, blank=True)
+    text = models.TextField(gettext_lazy("Text"), max_length=2000)
+    starts_at = models.DateTimeField(gettext_lazy("Starts at"), default=timezone.now)
+    ends_at = models.DateTimeField(gettext_lazy("Ends at"), null=True, blank=True)
     updated_at = models.DateTimeField(auto_now=True)
 
     objects = AnnouncementQuerySet.as_manager()
+
+    class Meta:
+        verbose_name = gettext_lazy("announcement")
+        verbose_name_plural = gettext_lazy("announcements")
 
     def __str__(self) -> str:
         return Truncator(self.text).chars(60)

@@ -5,6 +5,7 @@ from typing import ClassVar
 from django.db import models
 from django.db.models.functions import Lower
 from django.utils import timezone
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts.usernames import MAX_LENGTH
 from common.languages import MAX_CODE_LENGTH
@@ -17,12 +18,14 @@ class Application(models.Model):
 
     # In lower case. It is not unique, so that an application with somebody else's address cannot
     # prevent the real owner from applying.
-    email = models.EmailField(max_length=254, db_index=True)
-    username = models.CharField(max_length=MAX_LENGTH)
+    email = models.EmailField(gettext_lazy("Email"), max_length=254, db_index=True)
+    username = models.CharField(gettext_lazy("Username"), max_length=MAX_LENGTH)
     # hashed
     password = models.CharField(max_length=128)
-    reason = models.CharField(max_length=MAX_REASON_LENGTH)
-    created_at = models.DateTimeField(default=timezone.now, db_index=True)
+    reason = models.CharField(gettext_lazy("Reason"), max_length=MAX_REASON_LENGTH)
+    created_at = models.DateTimeField(
+        gettext_lazy("Created at"), default=timezone.now, db_index=True
+    )
     # the future `Identity` of an applicant who came by single sign-on; otherwise empty
     issuer = models.TextField(blank=True, default="", db_default="")
     subject = models.TextField(blank=True, default="", db_default="")
@@ -34,6 +37,8 @@ class Application(models.Model):
     )
 
     class Meta:
+        verbose_name = pgettext_lazy("request to join", "application")
+        verbose_name_plural = pgettext_lazy("request to join", "applications")
         constraints: ClassVar = [
             models.UniqueConstraint(Lower("username"), name="accounts_application_username_unique"),
         ]

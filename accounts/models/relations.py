@@ -9,6 +9,8 @@ from typing import ClassVar
 from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts.models.users import User
 
@@ -17,9 +19,11 @@ class FollowChoices(models.Model):
     """The follower's private choices. Accepting a request copies them to the follow."""
 
     # the bell: each new tweet of the followed user notifies the follower
-    notifies = models.BooleanField(default=False, db_default=False)
+    notifies = models.BooleanField(gettext_lazy("Notifies"), default=False, db_default=False)
     # the follower's feed and lists show the followed user's reposts
-    shows_reposts = models.BooleanField(default=True, db_default=True)
+    shows_reposts = models.BooleanField(
+        gettext_lazy("Shows reposts"), default=True, db_default=True
+    )
 
     class Meta:
         abstract = True
@@ -28,7 +32,7 @@ class FollowChoices(models.Model):
 class Follow(FollowChoices):
     """One user follows another."""
 
-    id = models.BigIntegerField(primary_key=True)
+    id = models.BigIntegerField(gettext_lazy("Id"), primary_key=True)
     # The indexes in `Meta` cover both foreign keys. The module's docstring explains why the keys do
     # not have constraints.
     follower = models.ForeignKey(
@@ -37,6 +41,7 @@ class Follow(FollowChoices):
         related_name="following_set",
         db_constraint=False,
         db_index=False,
+        verbose_name=gettext_lazy("Follower"),
     )
     following = models.ForeignKey(
         User,
@@ -44,10 +49,13 @@ class Follow(FollowChoices):
         related_name="follower_set",
         db_constraint=False,
         db_index=False,
+        verbose_name=pgettext_lazy("the followed account", "Following"),
     )
-    created_at = models.DateTimeField(default=timezone.now)
+    created_at = models.DateTimeField(gettext_lazy("Created at"), default=timezone.now)
 
     class Meta:
+        verbose_name = pgettext_lazy("noun", "follow")
+        verbose_name_plural = pgettext_lazy("noun", "follows")
         constraints: ClassVar = [
             # also serves fan-out, which pages through one author's followers by id
             models.UniqueConstraint(
@@ -68,7 +76,10 @@ class Follow(FollowChoices):
         ]
 
     def __str__(self) -> str:
-        return f"{self.follower_id} follows {self.following_id}"
+        return _("%(follower)s follows %(followed)s") % {
+            "follower": self.follower_id,
+            "followed": self.following_id,
+        }
 
 
 class Directed(models.Model):

@@ -1,6 +1,8 @@
 """Facts about the site itself."""
 
 from django.db import models
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 
 class SiteProfile(models.Model):
@@ -9,9 +11,9 @@ class SiteProfile(models.Model):
     ID = 1
 
     # An empty field means the default of `common.site.profile`.
-    name = models.CharField(max_length=50, blank=True)
-    headline = models.CharField(max_length=80, blank=True)
-    description = models.CharField(max_length=300, blank=True)
+    name = models.CharField(gettext_lazy("Name"), max_length=50, blank=True)
+    headline = models.CharField(gettext_lazy("Headline"), max_length=80, blank=True)
+    description = models.CharField(gettext_lazy("Description"), max_length=300, blank=True)
     accent = models.CharField(max_length=7, blank=True)
     # See `common.site.members_only`.
     was_members_only = models.BooleanField(default=False, editable=False)
@@ -19,10 +21,10 @@ class SiteProfile(models.Model):
     is_setup_dismissed = models.BooleanField(default=False, editable=False)
 
     class Meta:
-        verbose_name = verbose_name_plural = "name, logo and colour"
+        verbose_name = verbose_name_plural = gettext_lazy("name, logo and colour")
 
     def __str__(self) -> str:
-        return "Name, logo and colour"
+        return _("Name, logo and colour")
 
 
 class SiteImage(models.Model):

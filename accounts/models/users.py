@@ -11,6 +11,7 @@ from django.db.models import Q
 from django.db.models.functions import Lower
 from django.utils import timezone
 from django.utils.crypto import salted_hmac
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts.auth import demo_password
 from accounts.models.folded_names import IS_OUTDATED, FoldedNameField
@@ -39,12 +40,12 @@ NOT_SHARING = 0
 
 class EmailState(models.TextChoices):
     # Password reset links are sent to addresses in the states CONFIRMED and ASSUMED.
-    CONFIRMED = "confirmed"
+    CONFIRMED = "confirmed", pgettext_lazy("e-mail address", "Confirmed")
     # The account predates e-mail confirmation, or a command created it.
-    ASSUMED = "assumed"
-    UNCONFIRMED = "unconfirmed"
+    ASSUMED = "assumed", pgettext_lazy("e-mail address", "Assumed")
+    UNCONFIRMED = "unconfirmed", pgettext_lazy("e-mail address", "Unconfirmed")
     # The address's owner removed it from the account: see `accounts.usernames.placeholder_email`.
-    RELEASED = "released"
+    RELEASED = "released", pgettext_lazy("e-mail address", "Released")
 
 
 class EmailNotice(models.TextChoices):
@@ -98,11 +99,15 @@ class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type:
 class User(AbstractBaseUser, PermissionsMixin):
     """An account. On deletion, the row is removed at once and its follows in the background."""
 
-    id = models.BigIntegerField(primary_key=True)
+    id = models.BigIntegerField(gettext_lazy("Id"), primary_key=True)
     # unique ignoring case; shown only to the account's owner
     email = models.EmailField(max_length=254)
     email_state = models.CharField(
-        max_length=11, choices=EmailState, default="assumed", db_default="assumed"
+        gettext_lazy("Email state"),
+        max_length=11,
+        choices=EmailState,
+        default="assumed",
+        db_default="assumed",
     )
     # an `EmailNotice` that the pages show to the user, or empty
     email_notice = models.TextField(blank=True, default="", db_default="")
@@ -115,7 +120,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     # `name@host` for a person on another server, and null for a local user; unique ignoring case
     handle = models.TextField(null=True, blank=True)  # noqa: DJ001
     # a remote person's page on their own server
-    url = models.TextField(blank=True, default="", db_default="")
+    url = models.TextField(gettext_lazy("Url"), blank=True, default="", db_default="")
     # Null until the user has decided on sharing, then `NOT_SHARING` or the id at which sharing
     # began. Read it through `has_decided_on_sharing`, `is_sharing` and `sharing_start_id`.
     federates_from = models.BigIntegerField(null=True, blank=True)
@@ -127,16 +132,20 @@ class User(AbstractBaseUser, PermissionsMixin):
     # the account that the profile names as its successor; it may have been deleted
     moved_to_id = models.BigIntegerField(null=True, blank=True)
     # free text; if it is empty, the username is shown
-    display_name = models.CharField(max_length=50, blank=True)
+    display_name = models.CharField(gettext_lazy("Display name"), max_length=50, blank=True)
     # see `accounts.models.folded_names`
     folded_name = FoldedNameField(editable=False, blank=True, default="", db_default="")
     folded_from = FoldedNameField(editable=False, blank=True, default="", db_default="")
-    bio = models.CharField(max_length=160, blank=True)
+    bio = models.CharField(gettext_lazy("Bio"), max_length=160, blank=True)
     # A remote person's whole bio, if `bio` has only its beginning. A wider `bio` would break the
     # prepared statements of running processes.
     long_bio = models.TextField(blank=True, default="", db_default="")
-    website = models.CharField(max_length=200, blank=True, default="", db_default="")
-    location = models.CharField(max_length=30, blank=True, default="", db_default="")
+    website = models.CharField(
+        gettext_lazy("Website"), max_length=200, blank=True, default="", db_default=""
+    )
+    location = models.CharField(
+        gettext_lazy("Location"), max_length=30, blank=True, default="", db_default=""
+    )
     # up to four pairs of a name and a value, as a JSON array of arrays
     fields = models.TextField(blank=True, default="", db_default="")
     # copies of the profile images' metadata, as JSON: see `grpc_services.clients.media`
@@ -171,9 +180,9 @@ class User(AbstractBaseUser, PermissionsMixin):
     follows_version = models.BigIntegerField(default=0, db_default=0)
     created_at = models.DateTimeField(default=timezone.now)
     # describes the invitation that admitted the user; a copy, because invitations get deleted
-    invitation = models.TextField(blank=True, default="", db_default="")
+    invitation = models.TextField(gettext_lazy("Invitation"), blank=True, default="", db_default="")
     # when staff suspended the account; null while it is active
-    suspended_at = models.DateTimeField(null=True, blank=True)
+    suspended_at = models.DateTimeField(gettext_lazy("Suspended at"), null=True, blank=True)
     # when a moderator marked the member as left, which ends their access and hides nothing
     left_at = models.DateTimeField(null=True, blank=True)
     # true if a `Restriction` keeps the account out of search, trends and public lists
@@ -199,7 +208,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     objects = UserManager()
 
     class Meta:
-        verbose_name = "member"
+        verbose_name = gettext_lazy("member")
+        verbose_name_plural = gettext_lazy("members")
         constraints: ClassVar = [
             models.UniqueConstraint(Lower("username"), name="accounts_user_username_unique"),
             models.UniqueConstraint(Lower("email"), name="accounts_user_email_unique"),

@@ -19,6 +19,7 @@ from django.db.models import (
     When,
 )
 from django.db.models.functions import Concat
+from django.utils.translation import pgettext_lazy
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts.models import Identity, User
@@ -29,6 +30,12 @@ MEMBER, ADMINISTRATOR = "member", "administrator"
 CUSTOM = "custom"  # any other combination; it cannot be chosen
 GROUP_PREFIX = "group:"
 MODERATOR = GROUP_PREFIX + MODERATORS_GROUP
+_LABELS = {
+    MEMBER: pgettext_lazy("role", "Member"),
+    MODERATOR: pgettext_lazy("role", "Moderator"),
+    ADMINISTRATOR: pgettext_lazy("role", "Administrator"),
+    CUSTOM: pgettext_lazy("role", "Custom"),
+}
 
 
 def list_roles() -> list[str]:
@@ -38,9 +45,8 @@ def list_roles() -> list[str]:
 
 
 def format_role(role: str) -> str:
-    if role == MODERATOR:
-        return "Moderator"
-    return role.removeprefix(GROUP_PREFIX) if role.startswith(GROUP_PREFIX) else role.capitalize()
+    """Returns the role's name in the active language. Another group's name is not translated."""
+    return str(_LABELS.get(role) or role.removeprefix(GROUP_PREFIX))
 
 
 def with_roles(users: QuerySet[User]) -> QuerySet[User]:

@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 from accounts.models import Invitation, RefusedDomain, User
 from accounts.selectors.invitations import is_open, is_unauthorized
 from common.errors import Invalid
+from common.languages import in_english
 
 
 def is_valid_invitation(code: str) -> bool:
@@ -25,7 +26,8 @@ def use_invitation(code: str) -> str:
     """
     if not _usable(code).update(num_uses=F("num_uses") + 1):
         raise _invalid_invitation_error()
-    return str(Invitation.objects.get(code=code))
+    with in_english():
+        return str(Invitation.objects.get(code=code))
 
 
 def withdraw_invitations(user: User) -> None:

@@ -21,6 +21,7 @@ from accounts.services.mailing import warn_other_administrators, warn_owner
 from accounts.services.moderation_log import publish_log_entry
 from common.database.transactions import atomic, lock
 from common.errors import Conflict, Invalid, no_such
+from common.languages import in_english
 
 _MAIL_KINDS = {
     MEMBER: "role_member",
@@ -40,7 +41,8 @@ def set_role(*, user_id: int, role: str, moderator: str = "") -> int:
         old_role = get_role(user_id)
         if role != old_role:
             warn_owner(_MAIL_KINDS.get(role, "role_other"), user)
-            detail = f"from {format_role(old_role)} to {format_role(role)}"
+            with in_english():
+                detail = f"from {format_role(old_role)} to {format_role(role)}"
             publish_log_entry("set_role", detail, user_id=user_id, moderator=moderator)
         return store_role(user, role)
 

@@ -15,7 +15,7 @@ from common.errors import OUTAGES, ServiceError
 
 CACHE_SECONDS = 30
 DEFAULT_ACCENT = "#0b6e66"
-DEFAULT_HEADLINE = "Short texts, good company."
+DEFAULT_HEADLINE = gettext_noop("Short texts, good company.")
 DEFAULT_DESCRIPTION = gettext_noop(
     "Post short texts, follow people and hashtags, and talk. "
     "In the order of time, without advertisements."

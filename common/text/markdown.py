@@ -6,6 +6,7 @@ from functools import lru_cache, partial
 from urllib.parse import quote
 
 from django.utils.html import format_html
+from django.utils.translation import gettext_lazy
 from jinja2.utils import urlize
 from markdown_it import MarkdownIt
 from markdown_it.rules_inline import StateInline
@@ -14,9 +15,9 @@ from markdown_it.token import Token
 from common.text.hashtags import find_hashtags
 from common.text.mentions import find_mentions
 
-HELP_TEXT = (
-    "Markdown: # Heading, - list item, **bold**, *italic*, [name](https://example.com). "
-    "Web and e-mail addresses become links. HTML and images are not supported."
+HELP_TEXT = gettext_lazy(
+    "Markdown: # Heading, - list item, **bold**, *italic*, [name](https://example.com). Web and "
+    "e-mail addresses become links. HTML and images are not supported."
 )
 
 _MAX_MEMOIZED = 64  # more than the pages and the current announcements together

@@ -9,6 +9,8 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.safestring import SafeString
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext
 
 from common.admin import format_admin_time
 from federation import errors
@@ -27,12 +29,20 @@ from federation.services.delivery import losses, waiting
 
 _MAX_INBOXES = 20
 _WAITS = {
-    Wait.PAUSE: "Their inbox is paused.",
-    Wait.REFUSAL: "The inboxes that were tried have refused them. They are tried once a day.",
-    Wait.RULE: "They are for people whose own host is suspended, or not allowed.",
-    Wait.CONFIRMATION: "The host may still confirm that a member has removed a follower.",
-    Wait.SPACING: "They wait a few seconds, until the host has applied an earlier activity.",
-    Wait.CONSENT: "They ask again for the consent to a quote, unless the host responds first.",
+    Wait.PAUSE: gettext_lazy("Their inbox is paused."),
+    Wait.REFUSAL: gettext_lazy(
+        "The inboxes that were tried have refused them. They are tried once a day."
+    ),
+    Wait.RULE: gettext_lazy("They are for people whose own host is suspended, or not allowed."),
+    Wait.CONFIRMATION: gettext_lazy(
+        "The host may still confirm that a member has removed a follower."
+    ),
+    Wait.SPACING: gettext_lazy(
+        "They wait a few seconds, until the host has applied an earlier activity."
+    ),
+    Wait.CONSENT: gettext_lazy(
+        "They ask again for the consent to a quote, unless the host responds first."
+    ),
 }
 
 
@@ -48,9 +58,10 @@ def render_link(name: str) -> SafeString:
 
 def format_state(host: Host) -> str:
     if host.failing_since is None:
-        return "Reachable"
+        return pgettext("host", "Reachable")
     since = format_admin_time(host.failing_since)
-    return f"Dead; failing since {since}" if host.is_dead else f"Failing since {since}"
+    state = _("Dead; failing since %(time)s") if host.is_dead else _("Failing since %(time)s")
+    return state % {"time": since}
 
 
 def render_page(request: HttpRequest, name: str) -> HttpResponse:
@@ -61,8 +72,8 @@ def render_page(request: HttpRequest, name: str) -> HttpResponse:
         raise Http404
     tables = [
         _list_attempts(name),
-        _list_drops("Dropped activities to this host", refusals, losses.REASONS),
-        _list_drops("Dropped activities from this host", refusals, errors.REASONS),
+        _list_drops(_("Dropped activities to this host"), refusals, losses.REASONS),
+        _list_drops(_("Dropped activities from this host"), refusals, errors.REASONS),
         _list_waits(name),
         _list_inboxes(name),
     ]
@@ -73,7 +84,7 @@ def render_page(request: HttpRequest, name: str) -> HttpResponse:
     context = {
         **admin.site.each_context(request),
         "title": name,
-        "state": format_state(host) if host else "Nothing was sent to it yet",
+        "state": format_state(host) if host else _("Nothing was sent to it yet"),
         "paused_until": format_admin_time(paused_until) if paused_until else "",
         "num_deliveries": Delivery.objects.filter(lane_id__in=lane_ids).count(),
         "may_talk": policies.may_talk_to(name),
@@ -85,8 +96,14 @@ def render_page(request: HttpRequest, name: str) -> HttpResponse:
 
 def _list_attempts(name: str) -> _Table:
     return _Table(
-        "Its last refusals and failures",
-        ("Time", "Activity", "Error", "Outcome", "Inbox"),
+        _("Its last refusals and failures"),
+        (
+            _("Time"),
+            _("Activity"),
+            _("Error"),
+            _("Outcome"),
+            pgettext("of another server", "Inbox"),
+        ),
         [
             (
                 format_admin_time(attempt.at),
@@ -103,9 +120,9 @@ def _list_attempts(name: str) -> _Table:
 def _list_drops(title: str, refusals: list[Refusal], explanations: dict[str, str]) -> _Table:
     return _Table(
         title,
-        ("Reason", "Count", "Latest"),
+        (_("Reason"), pgettext("noun", "Count"), _("Latest")),
         [
-            (explanations[row.reason], row.count, format_admin_time(row.last_at))
+            (_(explanations[row.reason]), row.count, format_admin_time(row.last_at))
             for row in refusals
             if row.reason in explanations
         ],
@@ -115,8 +132,8 @@ def _list_drops(title: str, refusals: list[Refusal], explanations: dict[str, str
 def _list_waits(name: str) -> _Table:
     counts = waiting.select_waiting(name).values_list("waits_for").annotate(Count("id"))
     return _Table(
-        "Activities that are set aside",
-        ("Reason", "Count"),
+        _("Activities that are set aside"),
+        (_("Reason"), pgettext("noun", "Count")),
         [(_WAITS[Wait(reason)], count) for reason, count in counts if reason],
     )
 
@@ -124,8 +141,8 @@ def _list_waits(name: str) -> _Table:
 def _list_inboxes(name: str) -> _Table:
     inboxes = FailingInbox.objects.filter(host=name).order_by("-num_failures")[:_MAX_INBOXES]
     return _Table(
-        "Failing inboxes of single people",
-        ("Inbox", "Failures", "Paused until"),
+        _("Failing inboxes of single people"),
+        (pgettext("of another server", "Inbox"), _("Failures"), _("Paused until")),
         [
             (
                 inbox.url.removeprefix(f"https://{name}"),

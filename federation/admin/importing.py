@@ -10,10 +10,13 @@ from django.core import signing
 from django.db.models import Count, Q
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.template.defaultfilters import pluralize
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from common.errors import Invalid
+from common.field_errors import name_problem
 from common.ids import parse_id
+from common.languages import format_number
 from common.text.invisible import to_line
 from federation import domain_lists
 from federation.domain_lists import DomainList
@@ -29,25 +32,35 @@ _MAX_PACKED_LENGTH = 1_000_000
 
 
 class _ImportForm(forms.Form):
-    file = forms.FileField(help_text="Mastodon's CSV, or a list with one domain on each line.")
+    file = forms.FileField(
+        label=gettext_lazy("File"),
+        help_text=gettext_lazy("Mastodon's CSV, or a list with one domain on each line."),
+    )
     purpose = forms.ChoiceField(
-        choices=[("block", "Restrict these domains"), ("allow", "Allow these domains")],
-        help_text="Restricting suspends a domain unless the file names another severity. "
-        "Allowing matters only with FEDERATION=listed.",
+        label=gettext_lazy("Purpose"),
+        choices=[
+            ("block", gettext_lazy("Restrict these domains")),
+            ("allow", gettext_lazy("Allow these domains")),
+        ],
+        help_text=gettext_lazy(
+            "Restricting suspends a domain unless the file names another severity. Allowing "
+            "matters only with FEDERATION=listed."
+        ),
     )
 
     def clean_file(self) -> DomainList:
         try:
             domain_list = domain_lists.read(self.cleaned_data["file"].read())
         except Invalid as error:
-            raise forms.ValidationError(f"The file {error}.") from None
+            problem = name_problem(_("The file"), error.message)
+            raise forms.ValidationError(f"{problem}.") from None
         if not domain_list.rules:
-            raise forms.ValidationError(["The file names no domain.", *domain_list.problems[:3]])
+            raise forms.ValidationError([_("The file names no domain."), *domain_list.problems[:3]])
         return domain_list
 
     def clean_purpose(self) -> str:
         if self.cleaned_data["purpose"] == "allow" and settings.MEMBERS_ONLY:
-            raise forms.ValidationError("A members-only site cannot allow a domain.")
+            raise forms.ValidationError(_("A members-only site cannot allow a domain."))
         return str(self.cleaned_data["purpose"])
 
 
@@ -55,7 +68,7 @@ def import_page(request: HttpRequest) -> HttpResponse:
     """Shows the form, then a preview. Nothing changes until the preview is confirmed."""
     if import_id := parse_id(request.POST.get("undo", "")):
         rules.undo_import(import_id, moderator=request.user.get_username())
-        messages.success(request, "The rules of that import are lifted.")
+        messages.success(request, _("The rules of that import are lifted."))
         return redirect("admin:federation_domainrule_changelist")
     if "packed" in request.POST:
         return _confirm(request)
@@ -64,7 +77,7 @@ def import_page(request: HttpRequest) -> HttpResponse:
     imports = RuleImport.objects.annotate(num_rules=Count("rules")).filter(num_rules__gt=0)
     context = {
         **admin.site.each_context(request),
-        "title": "Import a list of domains",
+        "title": _("Import a list of domains"),
         "preview": _build_preview(form) if form.is_valid() else None,
         "form": form,
         "imports": imports.order_by("-id")[:_MAX_LISTED],
@@ -81,12 +94,15 @@ def _build_preview(form: _ImportForm) -> Json | None:
         [file_name, allows, domain_lists.write_csv(new_rules)], salt=_SALT, compress=True
     )
     if len(packed) > _MAX_PACKED_LENGTH:
-        form.add_error("file", "The file is too large: split it in two.")
+        form.add_error("file", _("The file is too large: split it in two."))
         return None
     follows = policies.count_follows(
         [rule.domain for rule in new_rules if rule.severity != Severity.NONE]
     )
-    labels = ("Allow" if allows else Severity(rule.severity).label for rule in new_rules)
+    labels = (
+        pgettext("severity", "Allow") if allows else Severity(rule.severity).label
+        for rule in new_rules
+    )
     return {
         "packed": packed,
         "num_rules": len(new_rules),
@@ -103,7 +119,7 @@ def _confirm(request: HttpRequest) -> HttpResponse:
     try:
         file_name, allows, text = signing.loads(request.POST["packed"], salt=_SALT)
     except signing.BadSignature:
-        messages.error(request, "The preview is no longer valid: choose the file again.")
+        messages.error(request, _("The preview is no longer valid: choose the file again."))
         return redirect("admin:federation_import")
     listed_rules = domain_lists.read(text.encode()).rules
     count = rules.import_rules(
@@ -111,7 +127,8 @@ def _confirm(request: HttpRequest) -> HttpResponse:
         file_name=file_name,
         moderator=request.user.get_username(),
     )
-    messages.success(request, f"Added {count:,} rule{pluralize(count)}.")
+    message = ngettext("Added %(num)s rule.", "Added %(num)s rules.", count)
+    messages.success(request, message % {"num": format_number(count)})
     return redirect("admin:federation_domainrule_changelist")
 
 

@@ -8,11 +8,14 @@ from django.contrib import admin
 from django.contrib.auth.decorators import permission_required
 from django.db.models import Func, Model, OuterRef, Q, QuerySet, Subquery
 from django.http import HttpRequest
-from django.template.defaultfilters import pluralize
 from django.urls import URLPattern, path
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext, pgettext, pgettext_lazy
 
 from common.admin import LargeTableAdmin, format_admin_time, receive_upload
 from common.errors import Invalid
+from common.field_errors import name_problem
+from common.languages import format_number
 from federation import domain_lists, permissions
 from federation.admin import host_page, importing
 from federation.errors import REASONS
@@ -58,10 +61,15 @@ class _ModeratorsAdmin(LargeTableAdmin):
 
 
 class _StateFilter(admin.SimpleListFilter):
-    title = parameter_name = "state"
+    title = gettext_lazy("state")
+    parameter_name = "state"
 
     def lookups(self, request: HttpRequest, model_admin: Any) -> list[tuple[str, str]]:
-        return [(state, state.title()) for state in health.host_conditions()]
+        return [
+            ("reachable", pgettext("host", "Reachable")),
+            ("failing", pgettext("host", "Failing")),
+            ("dead", pgettext("host", "Dead")),
+        ]
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[Host]) -> QuerySet[Host]:
         return queryset.filter(health.host_conditions().get(self.value() or "", Q()))
@@ -88,7 +96,7 @@ class HostAdmin(_ModeratorsAdmin):
     list_filter = (_StateFilter,)
     ordering = ("name",)
     search_fields = ("name",)
-    search_help_text = "a part of a host's name"
+    search_help_text = gettext_lazy("A part of a host's name")
 
     def get_changelist_instance(self, request: HttpRequest) -> Any:
         """Adds the numbers and the policy to the hosts of this page."""
@@ -111,36 +119,38 @@ class HostAdmin(_ModeratorsAdmin):
         page = self.admin_site.admin_view(_for_moderators(host_page.render_page))
         return [path("named/<str:name>/", page, name="federation_host"), *super().get_urls()]
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Host"))
     def host(self, host: Host) -> str:
         return host_page.render_link(host.name)
 
-    @admin.display
+    @admin.display(description=gettext_lazy("State"))
     def state(self, host: Host) -> str:
         return host_page.format_state(host)
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Rule"))
     def rule(self, host: Any) -> str:
         if host.policy.severity != Severity.NONE:
             return str(Severity(host.policy.severity).label)
-        return "" if host.policy.may_talk else "Not allowed"
+        return "" if host.policy.may_talk else _("Not allowed")
 
-    @admin.display
+    @admin.display(description=pgettext_lazy("noun", "Follows"))
     def follows(self, host: Any) -> int:
         return int(host.num_follows)
 
-    @admin.display(description="to send")
+    @admin.display(description=pgettext_lazy("activities", "To send"))
     def outgoing(self, host: Any) -> int:
         return int(host.num_outgoing)
 
-    @admin.display(description="to apply")
+    @admin.display(description=pgettext_lazy("activities", "To apply"))
     def incoming(self, host: Any) -> int:
         return int(host.num_incoming)
 
-    @admin.action(description="Try the selected hosts again now", permissions=["view"])
+    @admin.action(
+        description=gettext_lazy("Try the selected hosts again now"), permissions=["view"]
+    )
     def retry(self, request: HttpRequest, queryset: QuerySet[Host]) -> None:
         hosts.retry([host.name for host in queryset])
-        self.message_user(request, "Their deliveries are due again.")
+        self.message_user(request, _("Their deliveries are due again."))
 
 
 class RefusalAdmin(_ModeratorsAdmin):
@@ -149,24 +159,26 @@ class RefusalAdmin(_ModeratorsAdmin):
     list_display_links = None
     ordering = ("-last_at",)
     search_fields = ("host", "reason")
-    search_help_text = "a part of a host's name, or a reason"
+    search_help_text = gettext_lazy("A part of a host's name, or a reason")
 
-    @admin.display(description="host")
+    @admin.display(description=gettext_lazy("Host"))
     def host_name(self, refusal: Refusal) -> str:
-        return host_page.render_link(refusal.host) if refusal.host else "(unknown hosts)"
+        return host_page.render_link(refusal.host) if refusal.host else _("(unknown hosts)")
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Explanation"))
     def explanation(self, refusal: Refusal) -> str:
-        return (REASONS | losses.REASONS).get(refusal.reason, "")
+        return _((REASONS | losses.REASONS).get(refusal.reason, ""))
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Latest"))
     def latest(self, refusal: Refusal) -> str:
         return format_admin_time(refusal.last_at)
 
 
 class _RuleForm(forms.ModelForm):  # type: ignore[type-arg]
     # Holds the domain once the moderator has seen how many follows its suspension affects.
-    confirmed_domain = forms.CharField(required=False, widget=forms.HiddenInput)
+    confirmed_domain = forms.CharField(
+        label=gettext_lazy("Confirmed domain"), required=False, widget=forms.HiddenInput
+    )
 
     class Meta:
         model = DomainRule
@@ -179,27 +191,38 @@ class _RuleForm(forms.ModelForm):  # type: ignore[type-arg]
             "public_comment",
         )
         help_texts: ClassVar = {
-            "domain": "The rule also covers the subdomains that have no rule of their own.",
-            "severity": "Silencing hides the domain's people from search, trends and public lists. "
-            "Suspending stops all exchange with it. Deleting the rule undoes either.",
-            "is_allowed": "With FEDERATION=listed, the site talks only to allowed domains.",
-            "reject_media": "Removes the avatars of its people, and turns images into links.",
-            "reject_reports": "Ignores the reports that its moderators and people send.",
-            "public_comment": "Appears in exported lists.",
+            "domain": gettext_lazy(
+                "The rule also covers the subdomains that have no rule of their own."
+            ),
+            "severity": gettext_lazy(
+                "Silencing hides the domain's people from search, trends and public lists. "
+                "Suspending stops all exchange with it. Deleting the rule undoes either."
+            ),
+            "is_allowed": gettext_lazy(
+                "With FEDERATION=listed, the site talks only to allowed domains."
+            ),
+            "reject_media": gettext_lazy(
+                "Removes the avatars of its people, and turns images into links."
+            ),
+            "reject_reports": gettext_lazy(
+                "Ignores the reports that its moderators and people send."
+            ),
+            "public_comment": gettext_lazy("Appears in exported lists."),
         }
 
     def clean_domain(self) -> str:
         try:
             return domain_lists.parse_domain(self.cleaned_data["domain"])
         except Invalid as error:
-            raise forms.ValidationError(f"This {error}.") from None
+            problem = name_problem(pgettext("stands for: this entry", "This"), error.message)
+            raise forms.ValidationError(f"{problem}.") from None
 
     def clean_is_allowed(self) -> bool:
         is_allowed: bool = self.cleaned_data["is_allowed"]
         if is_allowed and settings.MEMBERS_ONLY:
-            raise forms.ValidationError("A members-only site cannot allow a domain.")
+            raise forms.ValidationError(_("A members-only site cannot allow a domain."))
         if is_allowed and self.cleaned_data.get("severity") == Severity.SUSPEND:
-            raise forms.ValidationError("A suspended domain cannot be allowed.")
+            raise forms.ValidationError(_("A suspended domain cannot be allowed."))
         return is_allowed
 
     def clean(self) -> None:
@@ -212,10 +235,12 @@ class _RuleForm(forms.ModelForm):  # type: ignore[type-arg]
         count = policies.count_follows([domain]).get(domain)
         if count and values["confirmed_domain"] != domain:
             self.data = {name: self.data[name] for name in self.data} | {"confirmed_domain": domain}
-            raise forms.ValidationError(
-                f"This suspends {count:,} follow{pluralize(count)} from {domain}. "
-                "Save again to confirm."
+            warning = ngettext(
+                "This suspends %(num)s follow from %(domain)s. Save again to confirm.",
+                "This suspends %(num)s follows from %(domain)s. Save again to confirm.",
+                count,
             )
+            raise forms.ValidationError(warning % {"num": format_number(count), "domain": domain})
 
 
 class DomainRuleAdmin(_ModeratorsAdmin):
@@ -226,7 +251,7 @@ class DomainRuleAdmin(_ModeratorsAdmin):
     list_select_related = ("source",)
     ordering = ("domain",)
     search_fields = ("domain",)
-    search_help_text = "a part of a domain"
+    search_help_text = gettext_lazy("A part of a domain")
 
     def get_urls(self) -> list[URLPattern]:
         import_page = self.admin_site.admin_view(_for_moderators(importing.import_page))

@@ -1,32 +1,34 @@
 """The activities that wait to be sent."""
 
 from django.db import models
+from django.utils.translation import pgettext_lazy
 
 
 class Kind(models.TextChoices):
     """The activities that the site sends."""
 
-    CREATE = "create"
-    UPDATE = "update"
-    DELETE = "delete"
-    ANNOUNCE = "announce"
-    UNDO_ANNOUNCE = "undo_announce"
-    UPDATE_ACTOR = "update_actor"
-    DELETE_ACTOR = "delete_actor"
-    MOVE = "move"
-    ACCEPT = "accept"
-    REJECT = "reject"
-    BLOCK = "block"
-    UNDO_BLOCK = "undo_block"
-    FOLLOW = "follow"
-    UNDO_FOLLOW = "undo_follow"
-    LIKE = "like"
-    UNDO_LIKE = "undo_like"
-    FLAG = "flag"
-    VOTE = "vote"
-    QUOTE_REQUEST = "quote_request"
-    QUOTE_VERDICT = "quote_verdict"  # the `Accept` or the `Reject` of such a request
-    DELETE_STAMP = "delete_stamp"
+    CREATE = "create", pgettext_lazy("activity", "Create")
+    UPDATE = "update", pgettext_lazy("activity", "Update")
+    DELETE = "delete", pgettext_lazy("activity", "Delete")
+    ANNOUNCE = "announce", pgettext_lazy("activity", "Announce")
+    UNDO_ANNOUNCE = "undo_announce", pgettext_lazy("activity", "Undo Announce")
+    UPDATE_ACTOR = "update_actor", pgettext_lazy("activity", "Update Actor")
+    DELETE_ACTOR = "delete_actor", pgettext_lazy("activity", "Delete Actor")
+    MOVE = "move", pgettext_lazy("activity", "Move")
+    ACCEPT = "accept", pgettext_lazy("activity", "Accept")
+    REJECT = "reject", pgettext_lazy("activity", "Reject")
+    BLOCK = "block", pgettext_lazy("activity", "Block")
+    UNDO_BLOCK = "undo_block", pgettext_lazy("activity", "Undo Block")
+    FOLLOW = "follow", pgettext_lazy("activity", "Follow")
+    UNDO_FOLLOW = "undo_follow", pgettext_lazy("activity", "Undo Follow")
+    LIKE = "like", pgettext_lazy("activity", "Like")
+    UNDO_LIKE = "undo_like", pgettext_lazy("activity", "Undo Like")
+    FLAG = "flag", pgettext_lazy("activity", "Flag")
+    VOTE = "vote", pgettext_lazy("activity", "Vote")
+    QUOTE_REQUEST = "quote_request", pgettext_lazy("activity", "Quote Request")
+    # the `Accept` or the `Reject` of such a request
+    QUOTE_VERDICT = "quote_verdict", pgettext_lazy("activity", "Quote Verdict")
+    DELETE_STAMP = "delete_stamp", pgettext_lazy("activity", "Delete Stamp")
 
 
 # Without these activities a host keeps a wrong state, so they wait even if it is dead or suspended.

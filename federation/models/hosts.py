@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from django.db import models
 from django.utils import timezone
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from federation.models.deliveries import Kind
 
@@ -19,12 +20,16 @@ class Host(models.Model):
     # the time of the first failure since the last success
     failing_since = models.DateTimeField(null=True)
     num_failures = models.IntegerField(default=0)
-    paused_until = models.DateTimeField(null=True)
-    last_error = models.TextField(default="")
+    paused_until = models.DateTimeField(gettext_lazy("Paused until"), null=True)
+    last_error = models.TextField(gettext_lazy("Last error"), default="")
     # the number of personal inboxes that have begun to fail since the last success
     num_failing_inboxes = models.IntegerField(default=0, db_default=0)
     # until this time, a request from the host ends no pause
     firm_until = models.DateTimeField(null=True)
+
+    class Meta:
+        verbose_name = gettext_lazy("host")
+        verbose_name_plural = gettext_lazy("hosts")
 
     def __str__(self) -> str:
         return self.name
@@ -53,10 +58,10 @@ class FailedAttempt(models.Model):
     """One of the latest deliveries that a host did not take. It names neither sender nor post."""
 
     class Outcome(models.TextChoices):
-        RETRIED = "retried", "Queued for another try"
-        MOVED = "moved", "Sent to another person's inbox"
-        SET_ASIDE = "kept", "Kept, and tried once a day"
-        REFUSED = "refused", "Dropped"
+        RETRIED = "retried", gettext_lazy("Queued for another try")
+        MOVED = "moved", gettext_lazy("Sent to another person's inbox")
+        SET_ASIDE = "kept", gettext_lazy("Kept, and tried once a day")
+        REFUSED = "refused", pgettext_lazy("activity", "Dropped")
 
     host = models.TextField(db_index=True)
     inbox = models.TextField()
@@ -72,9 +77,9 @@ class FailedAttempt(models.Model):
 class Severity(models.TextChoices):
     """The values are those of Mastodon's lists, the mildest first."""
 
-    NONE = "noop", "No restriction"
-    SILENCE = "silence", "Silence"
-    SUSPEND = "suspend", "Suspend"
+    NONE = "noop", gettext_lazy("No restriction")
+    SILENCE = "silence", pgettext_lazy("severity", "Silence")
+    SUSPEND = "suspend", pgettext_lazy("severity", "Suspend")
 
 
 class RuleImport(models.Model):
@@ -91,17 +96,31 @@ class RuleImport(models.Model):
 class DomainRule(models.Model):
     """Applies to a domain, and to its subdomains unless they have their own rule."""
 
-    domain = models.CharField(max_length=253, unique=True)
-    severity = models.CharField(max_length=7, choices=Severity, default=Severity.SUSPEND)
+    domain = models.CharField(gettext_lazy("Domain"), max_length=253, unique=True)
+    severity = models.CharField(
+        gettext_lazy("Severity"), max_length=7, choices=Severity, default=Severity.SUSPEND
+    )
     # with FEDERATION=listed, the site talks only to such domains and their subdomains
-    is_allowed = models.BooleanField("allowed", default=False)
-    reject_media = models.BooleanField(default=False)
-    reject_reports = models.BooleanField(default=False)
+    is_allowed = models.BooleanField(gettext_lazy("Allowed"), default=False)
+    reject_media = models.BooleanField(gettext_lazy("Reject media"), default=False)
+    reject_reports = models.BooleanField(gettext_lazy("Reject reports"), default=False)
     # The next two fields are kept for exported lists.
-    public_comment = models.TextField(blank=True, default="", max_length=1000)
+    public_comment = models.TextField(
+        gettext_lazy("Public comment"), blank=True, default="", max_length=1000
+    )
     obfuscate = models.BooleanField(default=False)
     # null if a moderator has written or changed the rule by hand
-    source = models.ForeignKey(RuleImport, models.SET_NULL, null=True, related_name="rules")
+    source = models.ForeignKey(
+        RuleImport,
+        models.SET_NULL,
+        null=True,
+        related_name="rules",
+        verbose_name=gettext_lazy("Source"),
+    )
+
+    class Meta:
+        verbose_name = gettext_lazy("domain rule")
+        verbose_name_plural = gettext_lazy("domain rules")
 
     def __str__(self) -> str:
         return self.domain
@@ -113,12 +132,13 @@ class Refusal(models.Model):
     # usually empty if the site knows no actor of the host, because anybody can make such names up
     host = models.TextField()
     # a key of `federation.errors.REASONS` or of `federation.services.delivery.losses.REASONS`
-    reason = models.TextField()
-    count = models.BigIntegerField()
+    reason = models.TextField(gettext_lazy("Reason"))
+    count = models.BigIntegerField(pgettext_lazy("noun", "Count"))
     last_at = models.DateTimeField(db_index=True)
 
     class Meta:
-        verbose_name, verbose_name_plural = "refused activity", "refused activities"
+        verbose_name = gettext_lazy("refused activity")
+        verbose_name_plural = gettext_lazy("refused activities")
         constraints = (
             models.UniqueConstraint(fields=("host", "reason"), name="federation_refusal_once"),
         )

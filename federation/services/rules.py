@@ -8,6 +8,7 @@ from django.utils import timezone
 from common.batches import batched
 from common.database.transactions import atomic, lock
 from common.ids import new_id
+from common.languages import in_english
 from federation.models import DomainRule, RuleImport, Severity
 from federation.protocol import uris
 from messaging import outbox
@@ -74,4 +75,5 @@ def _publish(kind: str, rules: Sequence[DomainRule], moderator: str) -> None:
 
 def _describe(rule: DomainRule) -> str:
     flags = (label for name, label in _FLAGS.items() if getattr(rule, name))
-    return f"{rule.domain}: {', '.join([rule.get_severity_display().lower(), *flags])}"
+    with in_english():
+        return f"{rule.domain}: {', '.join([rule.get_severity_display().lower(), *flags])}"

@@ -7,9 +7,11 @@ from django.db.models import BooleanField, ExpressionWrapper, F, Q
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.text import capfirst
+from django.utils.translation import gettext as _
 
 from common.errors import Invalid, ServiceError
 from common.ids import new_id, parse_id
+from common.languages import format_number
 from grpc_services.clients import enforcement
 from moderation import permissions, selectors
 from moderation.admin.evidence import read_evidence
@@ -66,9 +68,14 @@ def _suggest_reason(case: Case) -> str:
 
 
 def add_confirmation(request: HttpRequest, case: Case, action: Action) -> None:
-    text = f"{'Undone' if action.undone_at else 'Done'} for {case}: {action}."
+    if action.undone_at:
+        text = _("Undone for %(name)s: %(decision)s.")
+    else:
+        text = _("Done for %(name)s: %(decision)s.")
+    text %= {"name": case, "decision": action}
     if action.due_at:
-        messages.warning(request, f"{text} It takes effect when a service that is down is back.")
+        delay = _("It takes effect when a service that is down is back.")
+        messages.warning(request, f"{text} {delay}")
     else:
         messages.success(request, text)
 
@@ -87,7 +94,7 @@ def _submit(
             add_confirmation(request, case, action)
     elif note_form.is_valid():
         deciding.write_note(moderator, case, note_form.cleaned_data["text"])
-        messages.success(request, "The note is saved.")
+        messages.success(request, _("The note is saved."))
     elif id := parse_id(request.POST.get("undo", "")):
         add_confirmation(request, case, deciding.undo(moderator, user_id=case.id, action_id=id))
     elif id := parse_id(request.POST.get("grant") or request.POST.get("uphold", "")):
@@ -100,14 +107,19 @@ def _submit(
 def _decide_appeal(request: HttpRequest, case: Case, action_id: int) -> None:
     form = AppealForm(request.POST)
     if not form.is_valid():
-        raise Invalid(f"your sentence must have at most {MAX_TEXT_LENGTH:,} characters")
+        raise Invalid(
+            _("your sentence must have at most %(limit)s characters")
+            % {"limit": format_number(MAX_TEXT_LENGTH)}
+        )
     moderator, response = moderator_of(request), form.cleaned_data["response"]
     if "grant" in request.POST:
         action = deciding.grant(moderator, user_id=case.id, action_id=action_id, response=response)
         add_confirmation(request, case, action)
     else:
         deciding.uphold(moderator, user_id=case.id, action_id=action_id, response=response)
-        messages.success(request, f"The decision stays, and {case} is told so.")
+        messages.success(
+            request, _("The decision stays, and %(name)s is told so.") % {"name": case}
+        )
 
 
 def _build_context(request: HttpRequest, case: Case, selected_ids: list[int]) -> dict[str, Any]:

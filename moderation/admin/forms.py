@@ -6,6 +6,8 @@ from typing import Any
 
 from django import forms
 from django.http import HttpRequest
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from common.admin import MultilineField
 from common.ids import MAX_ID
@@ -15,24 +17,27 @@ from moderation.services import deciding
 
 # A key can combine several kinds of action, separated by spaces.
 CHOICES = {
-    Kind.DISMISS: "Dismiss the reports. The person is not told.",
-    Kind.WARN: "Warn.",
-    Kind.SENSITIVE: "Mark the posts as sensitive.",
-    Kind.REMOVE_PREVIEW: "Remove the link previews. New posts with these links get none.",
-    Kind.LIMIT: "Hide the account from search, trends and public lists.",
-    Kind.SUSPEND: "Suspend the account.",
-    Kind.REMOVE: "Remove the posts. This cannot be undone.",
+    Kind.DISMISS: gettext_lazy("Dismiss the reports. The person is not told."),
+    Kind.WARN: gettext_lazy("Warn."),
+    Kind.SENSITIVE: gettext_lazy("Mark the posts as sensitive."),
+    Kind.REMOVE_PREVIEW: gettext_lazy(
+        "Remove the link previews. New posts with these links get none."
+    ),
+    Kind.LIMIT: gettext_lazy("Hide the account from search, trends and public lists."),
+    Kind.SUSPEND: gettext_lazy("Suspend the account."),
+    Kind.REMOVE: gettext_lazy("Remove the posts. This cannot be undone."),
     f"{Kind.REMOVE} {Kind.SUSPEND}": (
-        "Remove the posts and suspend the account. Only the suspension can be undone."
+        gettext_lazy("Remove the posts and suspend the account. Only the suspension can be undone.")
     ),
 }
+_REASONS = {reason: gettext_lazy(label) for reason, label in Reason.choices}
 _DURATIONS = {
-    "": "Until a moderator undoes it",
-    "1": "1 day",
-    "3": "3 days",
-    "7": "1 week",
-    "30": "30 days",
-    "365": "1 year",
+    "": gettext_lazy("Until a moderator undoes it"),
+    "1": gettext_lazy("1 day"),
+    "3": gettext_lazy("3 days"),
+    "7": gettext_lazy("1 week"),
+    "30": gettext_lazy("30 days"),
+    "365": gettext_lazy("1 year"),
 }
 
 
@@ -56,19 +61,26 @@ class _TextField(MultilineField):
 
 class DecisionForm(forms.Form):
     kind = forms.ChoiceField(
-        label="Action", choices=list(CHOICES.items()), widget=forms.RadioSelect
+        label=gettext_lazy("Action"), choices=list(CHOICES.items()), widget=forms.RadioSelect
     )
-    reason = forms.ChoiceField(choices=[("", "Choose a reason"), *Reason.choices], required=False)
+    reason = forms.ChoiceField(
+        label=gettext_lazy("Reason"),
+        choices=[("", gettext_lazy("Choose a reason")), *_REASONS.items()],
+        required=False,
+    )
     duration = forms.TypedChoiceField(
-        label="Suspend or hide for",
+        label=gettext_lazy("Suspend or hide for"),
         choices=list(_DURATIONS.items()),
         coerce=lambda days: timedelta(days=int(days)),
         empty_value=None,
         required=False,
     )
     explanation = _TextField(
+        label=gettext_lazy("Explanation"),
         required=False,
-        help_text="The person reads the reason and this text, but not your name. Name no reporter.",
+        help_text=gettext_lazy(
+            "The person reads the reason and this text, but not your name. Name no reporter."
+        ),
     )
     seen = forms.IntegerField(min_value=0, max_value=MAX_ID, widget=forms.HiddenInput)
 
@@ -76,7 +88,7 @@ class DecisionForm(forms.Form):
         """Requires a reason except for a dismissal, which the user never sees."""
         reason: str = self.cleaned_data["reason"]
         if not reason and self.cleaned_data.get("kind") != Kind.DISMISS:
-            raise forms.ValidationError("Choose a reason. The person reads it.")
+            raise forms.ValidationError(_("Choose a reason. The person reads it."))
         return reason or Reason.OTHER
 
     def apply(
@@ -94,16 +106,18 @@ class AppealForm(forms.Form):
 
 
 class NoteForm(forms.Form):
-    text = _TextField(label="New note")
+    text = _TextField(label=gettext_lazy("New note"))
 
 
 class OpenMessagesForm(forms.Form):
-    reason = _TextField(help_text="Moderators read it in the log.")
+    reason = _TextField(
+        label=gettext_lazy("Reason"), help_text=gettext_lazy("Moderators read it in the log.")
+    )
     since = forms.DateField(
-        label="First day",
+        label=gettext_lazy("First day"),
         required=False,
         widget=forms.DateInput({"type": "date"}),
-        help_text="Leave it empty to begin with the oldest message.",
+        help_text=gettext_lazy("Leave it empty to begin with the oldest message."),
     )
     after_id = forms.IntegerField(
         required=False, min_value=0, max_value=MAX_ID, widget=forms.HiddenInput

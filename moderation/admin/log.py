@@ -6,12 +6,15 @@ from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.html import format_html
 from django.utils.text import Truncator
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from common.admin import LargeTableAdmin, format_admin_time
 from common.ids import parse_id_unless_username
 from grpc_services.clients import enforcement
 from moderation import permissions
 from moderation.admin.forms import moderator_of
+from moderation.log_texts import ACCESS_CHANGES
 from moderation.models import Case, LogEntry
 
 
@@ -20,27 +23,34 @@ class LogAdmin(LargeTableAdmin):
     staff_may = permissions.STAFF_MAY["logentry"]
     actions = None
     list_display = ("time", "moderator", "step", "account", "content")
-    fields = readonly_fields = ("time", "moderator", "step", "account", "detail")
+    fields = readonly_fields = ("time", "moderator", "step", "account", "full_detail")
     search_fields = ("moderator",)
-    search_help_text = "the id or username of an account, or the username of a moderator"
+    search_help_text = gettext_lazy(
+        "The id or username of an account, or the username of a moderator"
+    )
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Time"))
     def time(self, entry: LogEntry) -> str:
         return format_admin_time(entry.created_at)
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Account"))
     def account(self, entry: LogEntry) -> str:
         if not entry.user_id:
             return self.get_empty_value_display()
         name = getattr(entry, "username", None)
         if name is None:
-            return f"{entry.user_id} (deleted)"
+            return _("%(name)s (deleted)") % {"name": entry.user_id}
         url = reverse("admin:moderation_case_change", args=[entry.user_id])
         return format_html('<a href="{}">@{}</a>', url, name)
 
-    @admin.display(description="detail")
+    @admin.display(description=gettext_lazy("Detail"))
     def content(self, entry: LogEntry) -> str:
-        return Truncator(entry.detail).chars(160)
+        return Truncator(self.full_detail(entry)).chars(160)
+
+    @admin.display(description=gettext_lazy("Detail"))
+    def full_detail(self, entry: LogEntry) -> str:
+        """A detail with values stays English."""
+        return _(entry.detail) if entry.detail in ACCESS_CHANGES else entry.detail
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[LogEntry]:
         names = Case.objects.filter(id=OuterRef("user_id")).values("username")

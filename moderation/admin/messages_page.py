@@ -6,6 +6,7 @@ from typing import Any
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from common.admin import sign_file_token
 from common.ids import MAX_ID, first_id_at, parse_id
@@ -24,7 +25,7 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
         raise Http404
     form = OpenMessagesForm(request.POST if request.method == "POST" else None)
     context |= {
-        "title": f"Messages of @{account_status.username}",
+        "title": _("Messages of @%(name)s") % {"name": account_status.username},
         "user_id": user_id,
         "form": form,
     }
@@ -47,8 +48,15 @@ def respond(request: HttpRequest, object_id: str, context: dict[str, Any]) -> Ht
 def _to_context(request: HttpRequest, message: Row) -> Row:
     return message | {
         "created_at": parse_time(message["created_at"]),
+        "recipient_names": " ".join(map(_format_recipient, message["recipients"])),
         "media": [
             attachment | {"grant": sign_file_token(request, int(attachment["id"]))}
             for attachment in message["media"]
         ],
     }
+
+
+def _format_recipient(recipient: Row) -> str:
+    if username := recipient.get("username"):
+        return f"@{username}"
+    return _("user %(id)s") % {"id": recipient["id"]}

@@ -9,10 +9,11 @@ from django.core.exceptions import PermissionDenied
 from django.db.models import F, OuterRef, Q, QuerySet, Subquery
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
-from django.template.defaultfilters import pluralize
 from django.urls import URLPattern, path
 from django.utils.text import Truncator
 from django.utils.timesince import timesince
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext, pgettext, pgettext_lazy
 
 from common.admin import LargeTableAdmin
 from common.errors import ServiceError, Unavailable
@@ -40,17 +41,17 @@ _WITH_APPEAL = "answered"  # the value of `state` in the queue's URL
 class StateFilter(admin.SimpleListFilter):
     """Shows the waiting cases by default. A search finds the others, too."""
 
-    title = "state"
+    title = gettext_lazy("state")
     parameter_name = "state"
 
     def lookups(
         self, request: HttpRequest, model_admin: "admin.ModelAdmin[Case]"
     ) -> Sequence[tuple[str, str]]:
-        return [(_WITH_APPEAL, "With an appeal"), ("closed", "Closed")]
+        return [(_WITH_APPEAL, _("With an appeal")), ("closed", pgettext("cases", "Closed"))]
 
     def choices(self, changelist: ChangeList) -> Iterator[Any]:
         default, *others = super().choices(changelist)
-        yield {**default, "display": "Waiting"}
+        yield {**default, "display": pgettext("cases", "Waiting")}
         yield from others
 
     def queryset(self, request: HttpRequest, queryset: QuerySet[Case]) -> QuerySet[Case]:
@@ -95,29 +96,35 @@ class QueueAdmin(LargeTableAdmin):
     list_filter = (StateFilter,)
     show_facets = admin.ShowFacets.NEVER
     search_fields = ("username",)
-    search_help_text = "an id, or the start of a username; finds closed cases, too"
+    search_help_text = gettext_lazy("An id, or the start of a username; finds closed cases, too")
     actions = ("decide",)
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Account"))
     def account(self, case: Case) -> str:
-        return f"{case} (deleted)" if case.is_deleted else str(case)
+        return _("%(name)s (deleted)") % {"name": case} if case.is_deleted else str(case)
 
-    @admin.display
+    @admin.display(description=gettext_lazy("Excerpt"))
     def excerpt(self, case: Case) -> str:
         appeal, text = getattr(case, "appeal", None), getattr(case, "reported_text", None)
-        return Truncator(text or (appeal and f"Appeal: {appeal}") or "").chars(_EXCERPT_LENGTH)
+        if appeal and not text:
+            text = _("Appeal: %(text)s") % {"text": appeal}
+        return Truncator(text or "").chars(_EXCERPT_LENGTH)
 
-    @admin.display(description="open")
+    @admin.display(description=pgettext_lazy("reports and appeals", "Open"))
     def open_work(self, case: Case) -> str:
         work = []
         if case.num_reports:
-            reasons = "; ".join(Reason(reason).label for reason in case.reasons.split(", "))
-            work.append(f"{case.num_reports} report{pluralize(case.num_reports)}: {reasons}.")
+            reasons = "; ".join(_(Reason(reason).label) for reason in case.reasons.split(", "))
+            text = ngettext(
+                "%(num)s report: %(reasons)s.", "%(num)s reports: %(reasons)s.", case.num_reports
+            )
+            work.append(text % {"num": case.num_reports, "reasons": reasons})
         if case.num_appeals:
-            work.append(f"{case.num_appeals} appeal{pluralize(case.num_appeals)}.")
+            text = ngettext("%(num)s appeal.", "%(num)s appeals.", case.num_appeals)
+            work.append(text % {"num": case.num_appeals})
         return " ".join(work)
 
-    @admin.display(description="waiting for")
+    @admin.display(description=gettext_lazy("Waiting for"))
     def waiting(self, case: Case) -> str:
         return timesince(case.waiting_since, depth=1) if case.waiting_since else ""
 
@@ -147,7 +154,7 @@ class QueueAdmin(LargeTableAdmin):
     def changelist_view(
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
     ) -> HttpResponse:
-        return super().changelist_view(request, {"title": "Reports"})
+        return super().changelist_view(request, {"title": _("Reports")})
 
     def change_view(
         self, request: HttpRequest, object_id: str, *args: Any, **kwargs: Any
@@ -184,17 +191,19 @@ class QueueAdmin(LargeTableAdmin):
         try:
             return page(request, object_id, context)
         except Unavailable:
-            context["title"] = "A service is down. Try again in a moment."
+            context["title"] = _("A service is down. Try again in a moment.")
             return render(request, "admin/base_site.html", context, status=503)
 
-    @admin.action(description="Decide on the selected accounts…", permissions=["change"])
+    @admin.action(
+        description=gettext_lazy("Decide on the selected accounts…"), permissions=["change"]
+    )
     def decide(self, request: HttpRequest, queryset: QuerySet[Case]) -> HttpResponse | None:
         """Asks for the action, and then takes it for each account."""
         cases = list(queryset)
         data = request.POST if "seen" in request.POST else None
         form = DecisionForm(data, initial={"seen": new_id(), "reason": _common_reason(cases)})
         if not form.is_valid():
-            context = {"title": "Decide on several accounts", "cases": cases, "form": form}
+            context = {"title": _("Decide on several accounts"), "cases": cases, "form": form}
             context["has_remote_person"] = any(is_handle(case.username) for case in cases)
             return render(
                 request, "moderation/bulk.html", self.admin_site.each_context(request) | context

@@ -9,6 +9,7 @@ from typing import ClassVar, Literal, get_args
 
 from django.db import connections, models
 from django.db.models import Q
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from common.database.single_rows import execute_prepared
 from grpc_services.domain.constants import NotificationKind as Kind
@@ -19,6 +20,23 @@ ADDRESSED_KINDS: tuple[Kind, ...] = ("mention", "reply", "quote")
 # The kinds whose tweet the actor wrote.
 POST_KINDS: tuple[Kind, ...] = (*ADDRESSED_KINDS, "edited", "poll", "post")
 NO_CHAT = 0
+# The admin shows these for `KINDS`.
+_KIND_LABELS = {
+    "mention": pgettext_lazy("a notification's code; use words", "mention"),
+    "reply": pgettext_lazy("a notification's code; use words", "reply"),
+    "quote": pgettext_lazy("a notification's code; use words", "quote"),
+    "like": pgettext_lazy("a notification's code; use words", "like"),
+    "repost": pgettext_lazy("a notification's code; use words", "repost"),
+    "follow": pgettext_lazy("a notification's code; use words", "follow"),
+    "follow_request": pgettext_lazy("a notification's code; use words", "follow_request"),
+    "follow_accepted": pgettext_lazy("a notification's code; use words", "follow_accepted"),
+    "edited": pgettext_lazy("a notification's code; use words", "edited"),
+    "moderation": pgettext_lazy("a notification's code; use words", "moderation"),
+    "poll": pgettext_lazy("a notification's code; use words", "poll"),
+    "draft_failed": pgettext_lazy("a notification's code; use words", "draft_failed"),
+    "post": pgettext_lazy("a notification's code; use words", "post"),
+    "report": pgettext_lazy("a notification's code; use words", "report"),
+}
 
 # The columns of a `Policy`, and their values.
 Rule = Literal["not_following", "not_followers", "new_accounts", "messages", "limited_accounts"]
@@ -101,30 +119,32 @@ class Group(models.Model):
 
 
 class State(models.IntegerChoices):
-    SHOWN = 0
+    SHOWN = 0, pgettext_lazy("notification", "Shown")
     # The recipient mutes the actor or a word of the tweet, or may not see the actor or the tweet.
     # It may be shown again.
-    HIDDEN = 1
+    HIDDEN = 1, pgettext_lazy("notification", "Hidden")
     # The recipient deleted it, muted the thread, accepted the actor's follow request, or has a
     # policy that holds or drops it. The row remains, so that a repeated event does not notify
     # again. Only a row with a `held_state` can leave this state.
-    DROPPED = 2
+    DROPPED = 2, pgettext_lazy("notification", "Dropped")
 
 
 class Notification(models.Model):
     """One actor's action that concerns the recipient, such as a like or a mention."""
 
-    id = models.BigIntegerField(primary_key=True)
+    id = models.BigIntegerField(gettext_lazy("Id"), primary_key=True)
     # The lock of the inbox keeps rows and groups consistent, without a constraint in the database.
     group = models.ForeignKey(
         Group, on_delete=models.DO_NOTHING, db_constraint=False, db_index=False, related_name="+"
     )
     # the acting user's id in the accounts service
-    actor_id = models.BigIntegerField()
+    actor_id = models.BigIntegerField(gettext_lazy("Actor id"))
     # copied from the group, for the indexes
-    user_id = models.BigIntegerField()
-    kind = models.CharField(max_length=15)  # one of KINDS
-    state = models.SmallIntegerField(choices=State.choices, default=State.SHOWN)
+    user_id = models.BigIntegerField(gettext_lazy("User id"))
+    kind = models.CharField(gettext_lazy("Kind"), max_length=15, choices=_KIND_LABELS)
+    state = models.SmallIntegerField(
+        gettext_lazy("State"), choices=State.choices, default=State.SHOWN
+    )
     # marked as read individually; notifications up to `Inbox.read_up_to` are read regardless
     marked_read = models.BooleanField(default=False, db_default=False)
     # For the kinds `ADDRESSED_KINDS`, the chat of a direct message, or `NO_CHAT`. Older versions
@@ -138,6 +158,8 @@ class Notification(models.Model):
     held_state = models.SmallIntegerField(choices=State.choices, null=True)
 
     class Meta:
+        verbose_name = gettext_lazy("notification")
+        verbose_name_plural = gettext_lazy("notifications")
         constraints: ClassVar = [
             # one for each recipient, kind, subject and actor
             models.UniqueConstraint(fields=["group", "actor_id"], name="notifications_once"),

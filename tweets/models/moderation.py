@@ -1,6 +1,8 @@
 """Moderators' marks on tweets and hashtags."""
 
 from django.db import models
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 
 class SensitiveMark(models.Model):
@@ -29,11 +31,11 @@ class HiddenTrend(models.Model):
 
     id = models.BigAutoField(primary_key=True)
     # with case and accents folded: see `common.text.folding`
-    tag = models.TextField("hashtag", unique=True)
+    tag = models.TextField(gettext_lazy("Hashtag"), unique=True)
 
     class Meta:
-        verbose_name = "hashtag kept out of trends"
-        verbose_name_plural = "hashtags kept out of trends"
+        verbose_name = gettext_lazy("hashtag kept out of trends")
+        verbose_name_plural = gettext_lazy("hashtags kept out of trends")
 
     def __str__(self) -> str:
         return f"#{self.tag}"
@@ -43,11 +45,11 @@ class HiddenTrendingTweet(models.Model):
     """A tweet that moderators have excluded from the trends."""
 
     # the tweet's id
-    id = models.BigIntegerField(primary_key=True)
+    id = models.BigIntegerField(gettext_lazy("Id"), primary_key=True)
 
     class Meta:
-        verbose_name = "post kept out of trends"
-        verbose_name_plural = "posts kept out of trends"
+        verbose_name = gettext_lazy("post kept out of trends")
+        verbose_name_plural = gettext_lazy("posts kept out of trends")
 
     def __str__(self) -> str:
-        return f"post {self.id}"
+        return _("post %(id)s") % {"id": self.id}

@@ -4,6 +4,8 @@ from typing import ClassVar
 from django.db import models
 from django.db.models import F, Q
 from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from grpc_services.domain.constants import EVERYONE, FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.domain.recipients import load as load_recipients
@@ -49,11 +51,11 @@ class TweetQuerySet(models.QuerySet["Tweet"]):
 class Tweet(models.Model):
     """An entry of a timeline: a tweet, or a user's repost of one."""
 
-    id = models.BigIntegerField(primary_key=True)
+    id = models.BigIntegerField(gettext_lazy("Id"), primary_key=True)
     # the author's or reposter's id in the accounts service; no foreign key crosses services
-    user_id = models.BigIntegerField()
+    user_id = models.BigIntegerField(gettext_lazy("User id"))
     # empty in a repost, and in some tweets with attachments
-    content = models.TextField(blank=True)
+    content = models.TextField(gettext_lazy("Content"), blank=True)
     # who may see the tweet: see `grpc_services.clients.tweets.Visibility`
     visibility = models.CharField(max_length=9, default=PUBLIC, db_default=PUBLIC)
     # the accounts that the content mentions, as JSON: see `tweets.text.entities`
@@ -72,18 +74,20 @@ class Tweet(models.Model):
     # true if the author or a moderator declined or removed the preview; it is never fetched again
     is_preview_removed = models.BooleanField(default=False, db_default=False)
     # hides the content until the reader asks for it
-    content_warning = models.CharField(max_length=100, blank=True, default="", db_default="")
+    content_warning = models.CharField(
+        gettext_lazy("Content warning"), max_length=100, blank=True, default="", db_default=""
+    )
     sensitive = models.BooleanField(default=False, db_default=False)
     # an ISO 639 code that the author chose, or empty
     language = models.CharField(max_length=3, blank=True, default="", db_default="")
     # when the author last changed the tweet
     edited_at = models.DateTimeField(null=True, blank=True)
     # the tweet that this one replies to; no foreign key, since a reply outlives its parent
-    parent_id = models.BigIntegerField(null=True, blank=True)
+    parent_id = models.BigIntegerField(gettext_lazy("Parent id"), null=True, blank=True)
     # the parent's author
     parent_user_id = models.BigIntegerField(null=True, blank=True)
     # Both are set in a reply whose parent is not on this site. Empty means unknown.
-    parent_url = models.TextField(null=True, blank=True)  # noqa: DJ001 null in all other tweets
+    parent_url = models.TextField(gettext_lazy("Parent url"), null=True, blank=True)  # noqa: DJ001 null in all other tweets
     parent_name = models.TextField(null=True, blank=True)  # noqa: DJ001 as above
     # the first tweet of a reply's thread
     root_id = models.BigIntegerField(null=True, blank=True)
@@ -128,7 +132,8 @@ class Tweet(models.Model):
     objects = TweetQuerySet.as_manager()
 
     class Meta:
-        verbose_name = "post"
+        verbose_name = pgettext_lazy("noun", "post")
+        verbose_name_plural = pgettext_lazy("noun", "posts")
         constraints: ClassVar = [
             models.UniqueConstraint(
                 fields=["user_id", "repost_of"],
@@ -209,7 +214,7 @@ class Tweet(models.Model):
     def __str__(self) -> str:
         if self.repost_of_id:
             return f"repost of {self.repost_of_id}"
-        return self.content[:50] or f"post {self.id}"
+        return self.content[:50] or _("post %(id)s") % {"id": self.id}
 
     @property
     def addressed_ids(self) -> tuple[int, ...] | None:
@@ -234,7 +239,7 @@ class Gap(models.Model):
 class Like(models.Model):
     """A user likes a tweet."""
 
-    id = models.BigAutoField(primary_key=True)
+    id = models.BigAutoField(gettext_lazy("Id"), primary_key=True)
     # no foreign key constraint, because the worker deletes a popular tweet's likes after the tweet
     tweet = models.ForeignKey(
         Tweet,
@@ -244,10 +249,12 @@ class Like(models.Model):
         related_name="likes",
     )
     # the user's id in the accounts service
-    user_id = models.BigIntegerField()
-    created_at = models.DateTimeField(default=timezone.now)
+    user_id = models.BigIntegerField(gettext_lazy("User id"))
+    created_at = models.DateTimeField(gettext_lazy("Created at"), default=timezone.now)
 
     class Meta:
+        verbose_name = pgettext_lazy("noun", "like")
+        verbose_name_plural = pgettext_lazy("noun", "likes")
         constraints: ClassVar = [
             models.UniqueConstraint(fields=["user_id", "tweet"], name="tweets_like_once"),
         ]
@@ -257,7 +264,7 @@ class Like(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.user_id} likes {self.tweet_id}"
+        return _("%(user)s likes %(post)s") % {"user": self.user_id, "post": self.tweet_id}
 
 
 class TweetVersion(models.Model):

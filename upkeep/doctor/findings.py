@@ -3,12 +3,17 @@
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
+from typing import TYPE_CHECKING
 
 from django.conf import settings
 
 from messaging.worker import Worker
 from upkeep.program import PROGRAM
 from upkeep.symptoms import Symptom
+
+if TYPE_CHECKING:
+    from django_stubs_ext import StrOrPromise
+
 
 TIMEOUT_SECONDS = 3.0  # how long a check waits for a server's response
 
@@ -21,8 +26,9 @@ class Finding:
     is_warning: bool = False  # True if the operator may have intended this state
     # The admin's words for it, if they differ from those of its check in `from_site.py`
     symptom: Symptom | None = field(default=None, compare=False)
-    # A sentence that tells the admin how large the problem is
-    extent: str = field(default="", compare=False)
+    # A sentence that tells the admin how large the problem is. It is lazy, because the checks run
+    # in a thread without the reader's language.
+    extent: "StrOrPromise" = field(default="", compare=False)
 
     @property
     def is_problem(self) -> bool:

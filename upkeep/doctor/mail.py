@@ -13,6 +13,7 @@ from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 from django.db import Error
 from django.utils import timezone
+from django.utils.functional import lazy
 
 from accounts.mail import delivery, dropped, lateness, quotas, texts
 from accounts.models import DroppedMails, QueuedMail
@@ -126,7 +127,7 @@ def check_mail_queue() -> Iterator[Finding]:
     if late_count:
         text = f"e-mails that have waited for over {lateness.LATE_MINUTES} minutes"
         finding = _report_count(text, late_count, _SERVER_REMEDY, Symptom.LATE_MAILS)
-        yield replace(finding, extent=lateness.format_late(late_count))
+        yield replace(finding, extent=lazy(lateness.format_late, str)(late_count))
     else:
         yield Finding("mail", f"sent as {settings.DEFAULT_FROM_EMAIL}, none is late")
 

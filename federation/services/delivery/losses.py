@@ -4,6 +4,8 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import partial
 
+from django.utils.translation import gettext_noop
+
 from common.database.transactions import on_commit
 from federation.models import Delivery, FailedAttempt
 from federation.protocol import uris
@@ -12,11 +14,15 @@ from federation.services import refusals
 MAX_ATTEMPTS_PER_HOST = 20
 # The reasons for dropping a delivery, as the admin explains them.
 REASONS = {
-    "out_barred": "We did not send it, because the host was suspended or not allowed.",
-    "out_dead": "We did not send it, because the host was dead.",
-    "out_expired": "We gave up after 8 days, or after 90 for deletions and the like.",
-    "out_refused": "The inbox refused it.",
-    "out_skipped": "We did not send it, because it was deleted or had no reader there any more.",
+    "out_barred": gettext_noop(
+        "We did not send it, because the host was suspended or not allowed."
+    ),
+    "out_dead": gettext_noop("We did not send it, because the host was dead."),
+    "out_expired": gettext_noop("We gave up after 8 days, or after 90 for deletions and the like."),
+    "out_refused": gettext_noop("The inbox refused it."),
+    "out_skipped": gettext_noop(
+        "We did not send it, because it was deleted or had no reader there any more."
+    ),
 }
 
 
