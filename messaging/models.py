@@ -63,7 +63,7 @@ class RefusedMessage(models.Model):
     body = models.BinaryField()
     # the outbox event's time in seconds since 1970
     timestamp = models.BigIntegerField()
-    traceparent = models.CharField(max_length=55, null=True)
+    traceparent = models.CharField(max_length=55, null=True)  # noqa: DJ001 null without tracing
 
     class Meta:
         indexes: ClassVar = [models.Index(fields=["queue", "id"], name="messaging_refused_order")]
@@ -81,7 +81,7 @@ class QueuedMessage(models.Model):
     message_id = models.CharField(max_length=64)
     routing_key = models.CharField(max_length=64)
     body = models.BinaryField()
-    traceparent = models.CharField(max_length=55, null=True)
+    traceparent = models.CharField(max_length=55, null=True)  # noqa: DJ001 null without tracing
     # when an operator last sent it back from the dead letters
     sent_back_at = models.DateTimeField(null=True)
 

@@ -138,10 +138,9 @@ class TweetAdmin(ContentAdmin):
         "posted",
     )
 
-    @admin.display(description=gettext_lazy("Author"), empty_value=gettext_lazy("(not known)"))
-    def author(self, tweet: Tweet) -> str | None:
-        name: str | None = getattr(tweet, "author_name", None)
-        return name
+    @admin.display(description=gettext_lazy("Author"))
+    def author(self, tweet: Tweet) -> str:
+        return getattr(tweet, "author_name", _("(not known)"))
 
     @admin.display(description=gettext_lazy("Visibility"))
     def audience(self, tweet: Tweet) -> str:

@@ -129,10 +129,12 @@ class HiddenTweetAdmin(TrendExclusionAdmin):
     form = HiddenTweetForm
     list_display = ("id", "content")
 
-    @admin.display(description=gettext_lazy("Content"), empty_value=gettext_lazy("(deleted)"))
-    def content(self, row: HiddenTrendingTweet) -> str | None:
+    @admin.display(description=gettext_lazy("Content"))
+    def content(self, row: HiddenTrendingTweet) -> str:
         text: str | None = getattr(row, "text", None)
-        return text if text != "" else _("(no text)")
+        if text is None:
+            return _("(deleted)")
+        return text or _("(no text)")
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[HiddenTrendingTweet]:
         texts = Tweet.objects.filter(id=OuterRef("id")).values("content")

@@ -9,6 +9,7 @@ from typing import ClassVar, Literal, get_args
 
 from django.db import connections, models
 from django.db.models import Q
+from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from common.database.single_rows import execute_prepared
@@ -115,7 +116,9 @@ class Group(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.kind} of {self.subject_id}, to {self.user_id}"
+        kind = _KIND_LABELS.get(self.kind, self.kind)
+        values = {"kind": kind, "subject": self.subject_id, "user": self.user_id}
+        return _("%(kind)s of %(subject)s, to %(user)s") % values
 
 
 class State(models.IntegerChoices):
@@ -135,7 +138,12 @@ class Notification(models.Model):
     id = models.BigIntegerField(gettext_lazy("Id"), primary_key=True)
     # The lock of the inbox keeps rows and groups consistent, without a constraint in the database.
     group = models.ForeignKey(
-        Group, on_delete=models.DO_NOTHING, db_constraint=False, db_index=False, related_name="+"
+        Group,
+        on_delete=models.DO_NOTHING,
+        db_constraint=False,
+        db_index=False,
+        related_name="+",
+        verbose_name=pgettext_lazy("of notifications", "Group"),
     )
     # the acting user's id in the accounts service
     actor_id = models.BigIntegerField(gettext_lazy("Actor id"))
@@ -146,16 +154,18 @@ class Notification(models.Model):
         gettext_lazy("State"), choices=State.choices, default=State.SHOWN
     )
     # marked as read individually; notifications up to `Inbox.read_up_to` are read regardless
-    marked_read = models.BooleanField(default=False, db_default=False)
+    marked_read = models.BooleanField(gettext_lazy("Marked read"), default=False, db_default=False)
     # For the kinds `ADDRESSED_KINDS`, the chat of a direct message, or `NO_CHAT`. Older versions
     # stored null, which `services.file_in_chats` replaces. Other kinds keep null.
-    chat_id = models.BigIntegerField(null=True)
+    chat_id = models.BigIntegerField(gettext_lazy("Chat id"), null=True)
     # The id in Mastodon's API. Older versions stored null: see `services.app_ids`.
-    app_id = models.BigIntegerField(null=True)
+    app_id = models.BigIntegerField(gettext_lazy("App id"), null=True)
     # Set while the recipient's policy holds the notification: the state, shown or hidden, that it
     # gets if it is accepted. Until then `state` is DROPPED, so that lists and counters skip it
     # without knowing about policies.
-    held_state = models.SmallIntegerField(choices=State.choices, null=True)
+    held_state = models.SmallIntegerField(
+        gettext_lazy("Held state"), choices=State.choices, null=True
+    )
 
     class Meta:
         verbose_name = gettext_lazy("notification")
@@ -221,7 +231,8 @@ class Notification(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.kind} by {self.actor_id}, to {self.user_id}"
+        values = {"kind": self.get_kind_display(), "actor": self.actor_id, "user": self.user_id}
+        return _("%(kind)s by %(actor)s, to %(user)s") % values
 
 
 class Policy(models.Model):

@@ -120,7 +120,7 @@ def test_an_import_is_previewed_exported_and_undone(fediverse, peer, dora, alice
     page = preview(
         moderator, f"{HEADER}{lines}ex**ple.org,suspend\nown.example,noop\na.own.example,noop"
     )
-    assert re.findall("<h2>(.*)</h2>", page) == [
+    assert re.findall(r"<h2>\s*(.*?)\s*</h2>", page) == [
         "2 new rules",
         "1 affected follow",
         "1 skipped line",

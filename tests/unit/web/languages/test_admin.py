@@ -228,7 +228,7 @@ def test_the_pages_of_federation_have_no_english_word(browser: Client, drain: Dr
     Refusal.objects.create(host=host, reason="out_dead", count=2, last_at=now)
     FailedAttempt.objects.create(host=host, kind="undo_like", error="503", outcome="retried")
     rules = "/admin/federation/domainrule/"
-    file = SimpleUploadedFile("list.csv", b"one.example\n*.example")
+    file = SimpleUploadedFile("list.csv", b"one.example\n*.two.example")
 
     pages = {
         "refused rule": submit(browser, f"{rules}add/", domain="*"),
