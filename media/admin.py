@@ -77,7 +77,7 @@ class MediaAdmin(ContentAdmin):
 
     @admin.display(description=gettext_lazy("Error"))
     def problem(self, media: Media) -> str:
-        return _(media.error)
+        return _(media.error) or self.get_empty_value_display()
 
     @admin.display(description=gettext_lazy("Uploaded at"))
     def uploaded_at(self, media: Media) -> str:

@@ -50,7 +50,9 @@ class LogAdmin(LargeTableAdmin):
     @admin.display(description=gettext_lazy("Detail"))
     def full_detail(self, entry: LogEntry) -> str:
         """A detail with values stays English."""
-        return _(entry.detail) if entry.detail in ACCESS_CHANGES else entry.detail
+        if entry.detail in ACCESS_CHANGES:
+            return _(entry.detail)
+        return entry.detail or self.get_empty_value_display()
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[LogEntry]:
         names = Case.objects.filter(id=OuterRef("user_id")).values("username")
