@@ -75,7 +75,7 @@ def environment(**options: Any) -> Environment:
     constants when it compiles a template, so static URLs and most icons take no time to render.
     """
     jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
-    jinja.tests["machine_translated"] = is_machine_translated
+    jinja.tests["machine_translated"] = lambda language: is_machine_translated(language)
     jinja.filters |= {
         "tweet_url": tweet_url,
         "about": lambda problem, field: capfirst(describe_problem(field, problem)),
