@@ -2,7 +2,6 @@
 
 from contextlib import suppress
 from datetime import timedelta
-from functools import cache
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
@@ -18,7 +17,6 @@ _COOKIE_LIFETIME = timedelta(days=400)
 _MACHINE_COMMENT = b"# machine-translated"
 
 
-@cache
 def is_machine_translated(language: str) -> bool:
     """Returns whether an entry of the language's catalogues still waits for a reviewer."""
     catalogues = settings.CATALOGUES_DIR.glob(f"{to_locale(language)}/LC_MESSAGES/*.po")

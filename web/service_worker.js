@@ -1,11 +1,11 @@
 // This worker is served as /sw.js. It shows push notifications and caches the offline page.
-// It stores nothing private.
+// It stores nothing private. views/site/installing.py appends `FALLBACK_TITLE` in the page's language.
 const CACHE_NAME = "offline";
 const OFFLINE_URL = "/about/offline";
 
 addEventListener("install", (event) => {
-  const request = new Request(OFFLINE_URL, { credentials: "omit" });
-  event.waitUntil(caches.open(CACHE_NAME).then((cache) => cache.add(request)).then(() => skipWaiting()));
+  // The request has the cookie of the chosen language. The page shows nothing of the visitor.
+  event.waitUntil(caches.open(CACHE_NAME).then((cache) => cache.add(OFFLINE_URL)).then(() => skipWaiting()));
 });
 
 addEventListener("activate", (event) => {
@@ -21,7 +21,7 @@ async function loadPage(request) {
   try {
     return await fetch(request);
   } catch {
-    return (await caches.match(OFFLINE_URL)) ?? Response.error();
+    return (await caches.match(OFFLINE_URL, { ignoreVary: true })) ?? Response.error();
   }
 }
 
@@ -35,7 +35,7 @@ addEventListener("push", (event) => {
 
 // The pushes of a chat or a sender share a tag, so they replace each other. Only a new message in a chat alerts the
 // user again.
-async function notify({ id, tag = id, title = "You have a new notification", body, icon, url = "/notifications" }) {
+async function notify({ id, tag = id, title = FALLBACK_TITLE, body, icon, url = "/notifications" }) {
   const [previous] = tag ? await registration.getNotifications({ tag }).catch(() => []) : [];
   // Pushes arrive in any order, and some arrive twice.
   if (previous?.data.id && BigInt(previous.data.id) > BigInt(id)) {

@@ -20,7 +20,7 @@ from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
 from common.fediverse.handles import shorten_handle, shorten_host
 from common.field_errors import name_problem
-from common.languages import format_number
+from common.languages import current_language, format_number
 from common.limits import media
 from common.site.profile import DEFAULT_DESCRIPTION
 from common.text.length import measure
@@ -32,7 +32,7 @@ from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.display.content import external_link, render_content, render_text, render_unlinked
 from web.page_languages import is_machine_translated
 from web.pages.field_errors import describe_problem
-from web.scripts import load_module
+from web.scripts import load_module, render_catalogue
 from web.translating import TranslatingEnvironment
 from web.wording import reword
 
@@ -75,7 +75,8 @@ def environment(**options: Any) -> Environment:
     constants when it compiles a template, so static URLs and most icons take no time to render.
     """
     jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
-    jinja.tests["machine_translated"] = lambda language: is_machine_translated(language)
+    jinja.globals["is_machine_translated"] = is_machine_translated(current_language())
+    jinja.globals["script_catalogue"] = render_catalogue
     jinja.filters |= {
         "tweet_url": tweet_url,
         "about": lambda problem, field: capfirst(describe_problem(field, problem)),

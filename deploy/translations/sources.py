@@ -24,6 +24,7 @@ _KEYWORDS = DEFAULT_KEYWORDS | {
     "npgettext_lazy": ((1, "c"), 2, 3),
 }
 _JINJA_OPTIONS = {"trimmed": "true", "newstyle_gettext": "true", "silent": "false"}
+_SCRIPT_OPTIONS = {"parse_template_string": "true"}
 
 
 def list_python_files() -> list[Path]:
@@ -62,7 +63,7 @@ def extract_texts(domain: str) -> Catalog:
             io.BytesIO(source.encode()),
             keywords=_KEYWORDS,
             comment_tags=["Translators:"],
-            options=_JINJA_OPTIONS,
+            options=_JINJA_OPTIONS | _SCRIPT_OPTIONS,
             strip_comment_tags=True,
         )
         location = (path.relative_to(ROOT).as_posix(), 0)

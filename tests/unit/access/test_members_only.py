@@ -39,6 +39,7 @@ OPEN_ROUTES = """
 /reclaim /login/sso /login/sso/back /login/sso/account /login/sso/link /login/sso/out /unsubscribe
 /about/site.css /about/images/<kind>-<digest>.png /favicon.ico /robots.txt /help /help/<topic>
 /sw.js /avatars/<user_id>.svg /avatars/<user_id>.png /avatars/<user_id>/banner.png /your-data
+/jsi18n/<code>.js
 
 /site /docs /schema /health /ready
 /users/register /users/login /users/login/suspended /users/refresh /users/logout /users/forgot
@@ -106,6 +107,7 @@ def fill(route: str, values: dict[str, str]) -> str:
     values = values | {
         "id": values["user_id" if "/accounts/" in route else "tweet_id"],
         "app_label": "accounts",
+        "code": "en",
         "kind": "icon",
         "topic": "who-sees-what",
     }

@@ -26,7 +26,7 @@ OPEN = {
     "@<username:name>/<tweet:tweet_id>/history", "@<username:name>/<tweet:tweet_id>/likes",
     "@<username:name>/<tweet:tweet_id>/reposts", "@<username:name>/media",
     "avatars/<int:user_id>.png", "avatars/<int:user_id>/banner.png",
-    "about/manifest.json", "about/offline", "sw.js",
+    "about/manifest.json", "about/offline", "sw.js", "jsi18n/<slug:code>.js",
     "about/site.css", "about/images/<slug:kind>-<slug:digest>.png", "favicon.ico", "robots.txt",
     "auth/edit", "auth/password/new", "terms", "privacy-policy", "login/code", "login/passkey",
     "login/sso", "login/sso/back", "login/sso/account", "login/sso/link", "login/sso/out",
@@ -54,6 +54,7 @@ def fill(route: str, author: User) -> str:
         "<int:request_id>": "1",
         "<str:names>": author.username,
         "<str:tag>": "bread",
+        "<slug:code>": "en",
         "<slug:topic>": "writing",
         "<str:action>": "like" if route.startswith("t/") else "follow",
     }

@@ -4,6 +4,7 @@ import { startDialog } from "./dialog.js";
 import { startForms } from "./forms.js";
 import { startGalleries } from "./gallery.js";
 import { startGrowing } from "./growing.js";
+import { gettext } from "./i18n.js";
 import { startLive } from "./live.js";
 import { startMarks } from "./marks.js";
 import { startRestoring } from "./restore.js";
@@ -80,12 +81,12 @@ function startMenus() {
   }, true);
   document.addEventListener("click", (event) => {
     closeOthers(event.target);
-    const warning = "You stop following each other, also if you unblock them later.";
-    if (event.target.closest('[formaction$="/block"]') && !confirm(`Block this person? ${warning}`)) event.preventDefault();
+    const question = gettext("Block this person? You stop following each other, also if you unblock them later.");
+    if (event.target.closest('[formaction$="/block"]') && !confirm(question)) event.preventDefault();
     const link = event.target.closest("[data-copy]");
     if (!link || !navigator.clipboard) return;
     event.preventDefault();
-    navigator.clipboard.writeText(link.href).then(() => toast("Link copied"));
+    navigator.clipboard.writeText(link.href).then(() => toast(gettext("Link copied")));
   });
   // Safari gives the focus of a pressed item to an ancestor, which must not close the menu before the click.
   document.addEventListener("focusin", ({ target }) => target.querySelector(".menu[open]") || closeOthers(target));

@@ -1,15 +1,15 @@
 // The attachments of a composer. Each is a row with the form's fields `media_id` and `media_alt`.
 import { readOwnAutosave, writeAutosave } from "./autosave.js";
+import { gettext, ngettext, pgettext } from "./i18n.js";
 import { toast } from "./toast.js";
 import { showProgress, tooLarge, Upload } from "./uploads.js";
 
 const renderButton = (action, text, style = "quiet") => `<button type="button" class="button ${style}" data-do="${action}">${text}</button>`;
 const ROW_HTML = `<button type="button" class="thumb" data-do="open"><canvas aria-hidden="true"></canvas><img alt="" hidden>
-  <span class="undescribed">Describe</span><span class="described">Described</span></button><progress></progress>
-  <input type="hidden" name="media_id">
-  <textarea name="media_alt" rows="2" dir="auto" placeholder="Describe it for people who can't see it"></textarea>
-  <p role="status"></p>${renderButton("retry", "Try again")}
-  <div class="handles"><b></b>${renderButton("up", "Earlier")}${renderButton("down", "Later")}${renderButton("close", "Done", "")}</div>
+  <span class="undescribed">${gettext("Describe")}</span><span class="described">${gettext("Described")}</span></button><progress></progress>
+  <input type="hidden" name="media_id"><textarea name="media_alt" rows="2" dir="auto"></textarea>
+  <p role="status"></p>${renderButton("retry", gettext("Try again"))}
+  <div class="handles"><b></b>${renderButton("up", pgettext("move", "Earlier"))}${renderButton("down", pgettext("move", "Later"))}${renderButton("close", gettext("Done"), "")}</div>
   <button type="button" class="plain" data-do="remove"><i class="i close"></i></button>`;
 
 // Autosaves store the keys, so an upload continues when the dialog closes and reappears when it opens.
@@ -36,7 +36,7 @@ export function restorePictures(form, attachments = []) {
     if (!uploads.has(key)) {
       uploads.set(key, new Upload());
       if (id) uploads.get(key).follow({ id });
-      else uploads.get(key).fail("This upload did not finish. Add the file again");
+      else uploads.get(key).fail(gettext("This upload did not finish. Add the file again."));
     }
     addRow(form, key, alt);
   }
@@ -48,7 +48,8 @@ function addFiles(form, files) {
   for (const file of files) {
     const others = uploadsOf(form);
     if (others.length >= limits.most || others.some(isVideoOrGif) || (others.length && isVideo(file))) {
-      toast(`You can attach up to ${limits.most} pictures, or one video or GIF`, { role: "alert" });
+      const text = ngettext("You can attach up to %(num)s picture, or one video or GIF", "You can attach up to %(num)s pictures, or one video or GIF", Number(limits.most));
+      toast(text, { role: "alert" });
       continue;
     }
     const upload = new Upload();
@@ -78,7 +79,8 @@ function addRow(form, key, alt) {
   const upload = uploads.get(key);
   const row = Object.assign(document.createElement("li"), { innerHTML: ROW_HTML });
   row.dataset.key = key;
-  Object.assign(row.querySelector("textarea"), { value: alt, maxLength: listOf(form).dataset.altLength });
+  const placeholder = gettext("Describe it for people who can't see it");
+  Object.assign(row.querySelector("textarea"), { value: alt, placeholder, maxLength: listOf(form).dataset.altLength });
   listOf(form).append(row);
   function update() {
     if (upload.state === "removed") row.remove();
@@ -96,7 +98,7 @@ function updateRow(row, upload) {
   const { state, media, canRetry, name = "" } = upload;
   showProgress(row, upload);
   row.dataset.state = state;
-  row.querySelector(".thumb").dataset.label = state === "failed" ? name : { gif: "GIF", video: "Video" }[media?.kind] || "";
+  row.querySelector(".thumb").dataset.label = state === "failed" ? name : { gif: "GIF", video: gettext("Video") }[media?.kind] || "";
   row.querySelector("[name=media_id]").value = media?.id ?? "";
   row.querySelector("[data-do=retry]").hidden = !canRetry;
   if (state === "ready") Object.assign(row.querySelector("img"), { src: media.preview_url, hidden: false });
@@ -105,17 +107,18 @@ function updateRow(row, upload) {
 function labelRows(form) {
   const rows = rowsOf(form);
   rows.forEach((row, index) => {
-    const name = isVideoOrGif(uploads.get(row.dataset.key)) ? "the video" : `picture ${index + 1}`;
+    const isVideoRow = isVideoOrGif(uploads.get(row.dataset.key));
+    const values = { number: index + 1, total: rows.length };
     const [open, , up, down, , remove] = row.querySelectorAll("button");
-    open.ariaLabel = `Describe ${name}`;
+    open.ariaLabel = isVideoRow ? gettext("Describe the video") : gettext("Describe picture %(number)s", values);
     open.title = row.querySelector("textarea").value;
     open.ariaExpanded = row.matches(".open");
-    row.querySelector("textarea").ariaLabel = `Description of ${name}`;
-    row.querySelector("progress").ariaLabel = `Upload of ${name}`;
-    up.ariaLabel = `Move ${name} earlier`;
-    down.ariaLabel = `Move ${name} later`;
-    remove.title = remove.ariaLabel = `Remove ${name}`;
-    row.querySelector("b").textContent = rows.length > 1 ? `${index + 1} of ${rows.length}` : "";
+    row.querySelector("textarea").ariaLabel = isVideoRow ? gettext("Description of the video") : gettext("Description of picture %(number)s", values);
+    row.querySelector("progress").ariaLabel = isVideoRow ? gettext("Upload of the video") : gettext("Upload of picture %(number)s", values);
+    up.ariaLabel = gettext("Move picture %(number)s earlier", values);
+    down.ariaLabel = gettext("Move picture %(number)s later", values);
+    remove.title = remove.ariaLabel = isVideoRow ? gettext("Remove the video") : gettext("Remove picture %(number)s", values);
+    row.querySelector("b").textContent = rows.length > 1 ? gettext("%(number)s of %(total)s", values) : "";
     // `disabled` would lose the focus.
     up.ariaDisabled = index === 0;
     down.ariaDisabled = index === rows.length - 1;

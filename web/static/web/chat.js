@@ -3,11 +3,12 @@ import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf
 import { dropAutosave, readAutosave, writeAutosave } from "./autosave.js";
 import { refresh, scrollToEnd, startLog } from "./chat_log.js";
 import { growFields } from "./growing.js";
+import { gettext, ngettext } from "./i18n.js";
 import { updateMessage, discard, enqueue, listUnsent, outbox, retry } from "./outbox.js";
 
 const COUNTER_THRESHOLD = 100; // the counter appears when this many characters remain
 const IME_KEY_CODE = 229; // see complete.js
-const MOVED_MESSAGE = "It was written for the other chat.";
+const MOVED_MESSAGE = gettext("It was written for the other chat.");
 
 const form = document.getElementById("chat-box");
 const { content, left: counter, sensitive } = form.elements;
@@ -40,9 +41,9 @@ function saveForm() {
 }
 
 function findProblem() {
-  if (document.querySelector("#reach p")) return "Not sent: somebody in this chat can't get it.";
-  if (countRemaining() < 0) return `Not sent: a message has at most ${form.dataset.maxLength} characters.`;
-  if (uploadsOf(form).some(({ state }) => state === "failed")) return "Not sent: an upload has failed. Remove it first.";
+  if (document.querySelector("#reach p")) return gettext("Not sent: somebody in this chat can't get it.");
+  if (countRemaining() < 0) return ngettext("Not sent: a message has at most %(num)s character.", "Not sent: a message has at most %(num)s characters.", Number(form.dataset.maxLength));
+  if (uploadsOf(form).some(({ state }) => state === "failed")) return gettext("Not sent: an upload has failed. Remove it first.");
   return "";
 }
 
@@ -78,14 +79,14 @@ function makeBubble({ key, content, pictures }) {
   const bubble = document.getElementById("unsent").content.firstElementChild.cloneNode(true);
   bubble.dataset.key = key;
   bubble.querySelector(".content").textContent = content;
-  if (pictures.length) bubble.querySelector(".text p").textContent = `${pictures.length} attachment${pictures.length > 1 ? "s" : ""}`;
+  if (pictures.length) bubble.querySelector(".text p").textContent = ngettext("%(num)s attachment", "%(num)s attachments", pictures.length);
   return unsentList.appendChild(bubble);
 }
 
 function describeStatus(message, isFirst) {
-  if (message.error) return `Not sent. ${message.error}`;
+  if (message.error) return gettext("Not sent. %(reason)s", { reason: message.error });
   if (!isFirst) return "";
-  return outbox.isSignedOut ? "Your session has ended." : outbox.note || "Sending…";
+  return outbox.isSignedOut ? gettext("Your session has ended.") : outbox.note || gettext("Sending…");
 }
 
 function renderUnsent() {
@@ -112,7 +113,7 @@ function startOutbox() {
     const [message, ...others] = listUnsentInChat();
     if (message?.key !== event.detail) return;
     event.preventDefault(); // no toast
-    if (!others.length && moveToForm(message.key)) error.textContent = `Not sent. ${message.error}`;
+    if (!others.length && moveToForm(message.key)) error.textContent = describeStatus(message);
     refresh();
   });
   document.addEventListener("refreshed", ({ detail: startedAt }) => {
@@ -123,7 +124,7 @@ function startOutbox() {
     const [action, key] = [target.dataset.do, target.closest(".bubble")?.dataset.key];
     if (action === "retry") retry(key);
     if (action === "discard") discard(key);
-    if (action === "edit") error.textContent = moveToForm(key) ? "" : "Send or delete the text below first.";
+    if (action === "edit") error.textContent = moveToForm(key) ? "" : gettext("Send or delete the text below first.");
     if (action) content.focus();
   });
   renderUnsent();
@@ -139,7 +140,7 @@ startDropping(".chat-box");
 // A different autosaved text then becomes an unsent message, so that neither text is lost.
 const autosave = readAutosave(autosaveNameOf(to));
 if (!isBlank(autosave) && !isBlank(readForm()) && autosave.content !== content.value) {
-  enqueue({ ...autosave, to, url: location.pathname, error: "You wrote it earlier." });
+  enqueue({ ...autosave, to, url: location.pathname, error: gettext("You wrote it earlier.") });
 } else if (!isBlank(autosave)) fillForm(autosave);
 saveForm();
 if (location.search.includes("tweet=")) history.replaceState(null, "", location.pathname); // or a reload would add the link again

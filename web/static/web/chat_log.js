@@ -1,4 +1,5 @@
 // The messages of the open chat. The list has no gaps between the oldest loaded message and the newest.
+import { gettext } from "./i18n.js";
 import { outbox, timeoutSignal } from "./outbox.js";
 import { toast } from "./toast.js";
 import { askUnreadChats, handlers } from "./updates.js";
@@ -88,7 +89,7 @@ function groupBubbles() {
     bubble.classList.toggle("joined", !isAfterPause && previous.author === bubble.dataset.author);
     if (!isAfterPause) continue;
     const isToday = sentAt.toDateString() === new Date().toDateString();
-    const text = isToday ? `Today, ${timeFormat.format(sentAt)}` : dateFormat.format(sentAt);
+    const text = isToday ? gettext("Today, %(time)s", { time: timeFormat.format(sentAt) }) : dateFormat.format(sentAt);
     if (bubble.firstElementChild.textContent !== text) bubble.firstElementChild.textContent = text;
   }
 }
@@ -143,10 +144,10 @@ const loadPage = (cursor) => enqueue(async () => merge(await fetchPage(cursor), 
 const reloadMessage = ({ id }) => (byId(`t${id}`) ? loadPage(BigInt(id) + 1n).then(refreshList, () => {}) : queue.catch(() => {}));
 // A remote message may get its image while the message itself is still being loaded.
 const reloadEdited = (message) => queue.catch(() => {}).then(() => reloadMessage(message));
-const showFailure = () => toast("That could not be loaded. Try again.", { role: "alert" });
+const showFailure = () => toast(gettext("That could not be loaded. Try again."), { role: "alert" });
 
 function copy(text) {
-  navigator.clipboard.writeText(text).then(() => toast("Text copied"), () => toast("The text could not be copied.", { role: "alert" }));
+  navigator.clipboard.writeText(text).then(() => toast(gettext("Text copied")), () => toast(gettext("The text could not be copied."), { role: "alert" }));
 }
 
 // The list cannot scroll past its end, so a menu opens downwards only if it fits.

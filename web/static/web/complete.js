@@ -1,4 +1,6 @@
 // Suggests users after "@", hashtags after "#" and emoji after ":" while the user types. The field keeps the focus.
+import { gettext, ngettext } from "./i18n.js";
+
 const MENTION_PATTERN = /(?:^|[^\w@＠#＃/&!$%*\p{sc=Latin}])([@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.@-]{0,49})$/u;
 const HASHTAG_PATTERN = /(?:^|[^\w@＠#＃/&\p{sc=Latin}])([#＃][\p{L}\p{N}_][\p{L}\p{N}\p{M}_]{0,99})$/u;
 // This pattern does not match in a time, a URL or a smiley such as ":D" and ":-)".
@@ -14,7 +16,7 @@ export function startCompleting(field, lastInput) {
   const list = Object.assign(document.createElement("ul"), { id: `options-${++numLists}`, className: "options" });
   const status = Object.assign(document.createElement("p"), { className: "hidden" });
   list.role = "listbox";
-  list.ariaLabel = "Suggestions";
+  list.ariaLabel = gettext("Suggestions");
   list.hidden = true;
   status.role = "status";
   field.after(list, status);
@@ -93,7 +95,7 @@ export function startCompleting(field, lastInput) {
       || host?.includes(".") // a longer host is another server
       || options.some(({ dataset }) => dataset.text.toLowerCase() === query.toLowerCase());
     if (!isFinished) select(options[0]);
-    status.textContent = `${options.length} suggestions; choose with the arrow keys and Enter`;
+    status.textContent = ngettext("%(num)s suggestion; choose with the arrow keys and Enter", "%(num)s suggestions; choose with the arrow keys and Enter", options.length);
   }
 
   function onInput(event) {

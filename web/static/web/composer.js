@@ -4,6 +4,7 @@ import { closeDialog } from "./dialog.js";
 import { dropAutosave, hasAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
 import { startErrors } from "./composer_errors.js";
 import { growFields } from "./growing.js";
+import { gettext } from "./i18n.js";
 import { askLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
 import { toast } from "./toast.js";
@@ -12,7 +13,7 @@ const DEFAULT_LENGTH = 280;
 const DEBOUNCE_MS = 120;
 const AUTOSAVE_FIELDS = ["content", "visibility", "content_warning", "language", "key", "to_names", "reply_policy", "quote_policy"];
 const DIALOG_SUFFIX = "-dialog";
-const CHANGED_MESSAGE = "Not posted yet, because you changed it";
+const CHANGED_MESSAGE = gettext("Not posted yet, because you changed it");
 const MENTION_OR_URL_PATTERN = /[@＠][\w.-]+|https?:\/\/\S+/g;
 const RTL_PATTERN = /^\P{L}*(?=\p{L})[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u;
 
@@ -60,25 +61,25 @@ function showPostedTweet(form, xhr) {
   const [card, url] = [xhr.responseText, xhr.getResponseHeader("X-Posted")];
   if (location.pathname === "/compose") return location.assign(url); // this page has only the form
   if (form.elements.reply) import("./new_replies.js").then(({ showOwnReply }) => showOwnReply(card), () => {});
-  if (url.startsWith("/messages/")) return toast("Sent", { link: url, label: "Open the chat" });
+  if (url.startsWith("/messages/")) return toast(gettext("Sent"), { link: url, label: gettext("Open the chat") });
   if (!form.elements.reply && document.querySelector("[data-live]")?.dataset.live === "home") {
     document.querySelector("#feed > .empty")?.remove();
     window.htmx.swap("#feed", card, { swapStyle: "afterbegin" });
   }
-  toast("Posted", { link: url, label: "View" });
+  toast(gettext("Posted"), { link: url, label: gettext("View") });
 }
 
 // Runs after a draft was saved or posted. Only "Save draft" stays on the page.
 function leaveDraft(url) {
   if (/^\/(compose|drafts)/.test(location.pathname)) location.replace(url);
-  else if (url === "/drafts") toast("Draft saved", { link: url, label: "View" });
+  else if (url === "/drafts") toast(gettext("Draft saved"), { link: url, label: gettext("View") });
   else location.assign(url);
 }
 
 // This field buffers keystrokes until the form of the thread's next post has loaded. It is not sent.
 function addTypeAheadField(form) {
   if (!form.querySelector(".early")) {
-    const typeAheadField = Object.assign(document.createElement("textarea"), { className: "early", ariaLabel: "Next part", dir: "auto" });
+    const typeAheadField = Object.assign(document.createElement("textarea"), { className: "early", ariaLabel: gettext("Next part"), dir: "auto" });
     typeAheadField.oninput = typeAheadField.onkeydown = (event) => event.stopPropagation();
     form.querySelector(".tools").before(typeAheadField);
   }
@@ -117,7 +118,7 @@ function setLabel(form, label) {
 }
 
 function setSending(form, isSending) {
-  setLabel(form, isSending && "Sending…");
+  setLabel(form, isSending && gettext("Sending…"));
   form.querySelector(".attachments").inert = isSending;
   form.elements.content.readOnly = isSending;
   updateCounter(form);
@@ -138,10 +139,10 @@ function waitForUploads(form) {
     if (event.target !== form || !(hasUploadIn("failed") || hasUploadIn("working"))) return;
     submitter = event.detail.triggeringEvent.submitter;
     event.preventDefault();
-    if (hasUploadIn("failed")) return toast("Not posted: an upload has failed. Remove it first.", { role: "alert" });
+    if (hasUploadIn("failed")) return toast(gettext("Not posted: an upload has failed. Remove it first."), { role: "alert" });
     pendingUploads = uploadsOf(form);
-    setLabel(form, submitter?.name || !form.matches(".composer") ? "Saves when ready…" : "Posts when ready…");
-    form.closest("dialog")?.addEventListener("close", () => stop("Not posted. Your text is kept."), { once: true });
+    setLabel(form, submitter?.name || !form.matches(".composer") ? gettext("Saves when ready…") : gettext("Posts when ready…"));
+    form.closest("dialog")?.addEventListener("close", () => stop(gettext("Not posted. Your text is kept.")), { once: true });
   });
   window.addEventListener("beforeunload", (event) => pendingUploads.length && event.preventDefault());
   form.addEventListener("input", () => stop(CHANGED_MESSAGE));

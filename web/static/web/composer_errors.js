@@ -1,4 +1,6 @@
 // Shows in a composer why it was not sent, and marks the field, until the next input.
+import { addFullStop } from "./reasons.js";
+
 const SELECTORS_BY_FIELD = { poll: "[name=poll_1], [name=poll_2], .poll-fields [placeholder]:not(:placeholder-shown)", to: "[name=to_names]" };
 
 function clearError(form) {
@@ -12,7 +14,7 @@ function clearError(form) {
 function showError(form, { reason, xhr }) {
   clearError(form);
   const id = `error-${form.dataset.autosave}`;
-  const error = Object.assign(document.createElement("p"), { id, className: "field error", role: "alert", textContent: reason.replace(/\.?$/, ".") });
+  const error = Object.assign(document.createElement("p"), { id, className: "field error", role: "alert", textContent: addFullStop(reason) });
   form.elements.content.after(error);
   error.scrollIntoView({ block: "nearest" });
   const name = xhr.getResponseHeader("X-Field");

@@ -1,5 +1,7 @@
 // Lets the user crop an avatar or a banner. The Save button uploads the file before it sends the form.
+import { gettext } from "./i18n.js";
 import { decode } from "./local_previews.js";
+import { addFullStop } from "./reasons.js";
 import { showProgress, tooLarge, Upload } from "./uploads.js";
 
 const DECODED_WIDTH = 2000;
@@ -66,8 +68,8 @@ async function previewFile(field) {
   field.querySelector(".current").hidden = Boolean(bitmap);
   if (bitmap) startCrop(field, bitmap);
   if (problem) fileInput.value = "";
-  const note = file && !bitmap ? "Your browser can't show this file. Its middle will be used." : "";
-  showProgress(field, problem ? { state: "failed", note: `${problem}.` } : { note });
+  const note = file && !bitmap ? gettext("Your browser can't show this file. Its middle will be used.") : "";
+  showProgress(field, problem ? { state: "failed", note: addFullStop(problem) } : { note });
 }
 
 // Resolves to whether the field's file is ready.
@@ -96,8 +98,9 @@ document.addEventListener("htmx:confirm", async (event) => {
   if (!fields.length) return;
   event.preventDefault();
   const saveButton = form.querySelector("button:not([type])");
-  Object.assign(saveButton, { disabled: true, textContent: "Uploading…" });
+  const label = saveButton.textContent;
+  Object.assign(saveButton, { disabled: true, textContent: gettext("Uploading…") });
   const areReady = await Promise.all(fields.map(uploadFile));
-  Object.assign(saveButton, { disabled: false, textContent: "Save" });
+  Object.assign(saveButton, { disabled: false, textContent: label });
   if (areReady.every(Boolean)) event.detail.issueRequest(true);
 });

@@ -1,8 +1,11 @@
 // The dialog, which shows a form above the page. It has an entry in the history, so Back closes it.
+import { gettext } from "./i18n.js";
+import { readReason } from "./reasons.js";
 import { toast } from "./toast.js";
 
-const LOADING_HTML = `<div class="bar"><h2 id="dialog-title">Loading…</h2>
-  <button class="plain" data-close aria-label="Close"><i class="i close" aria-hidden="true"></i></button></div>
+const CLOSE_LABEL = gettext("Close");
+const LOADING_HTML = `<div class="bar"><h2 id="dialog-title">${gettext("Loading…")}</h2>
+  <button class="plain" data-close aria-label="${CLOSE_LABEL}"><i class="i close" aria-hidden="true"></i></button></div>
   <div class="empty"><progress aria-labelledby="dialog-title"></progress></div>`;
 
 const dialog = document.getElementById("dialog");
@@ -12,7 +15,7 @@ let isGuarded = false;
 
 // Makes the dialog ask before it closes, because text would be lost.
 export const guardDialog = () => (isGuarded = true);
-const mayClose = () => !isGuarded || confirm("Discard what you typed?");
+const mayClose = () => !isGuarded || confirm(gettext("Discard what you typed?"));
 
 // Resolves when the history is back at the page's entry. Going back would cancel a pending navigation.
 export function closeDialog() {
@@ -44,7 +47,7 @@ async function openDialog(url) {
   dialog.setAttribute("aria-busy", "true");
   // iOS opens its keyboard only for a field that gets the focus during the tap. This field also keeps early keys.
   const isForText = /^\/compose|^\/@.*\/edit$/.test(new URL(url, location).pathname);
-  const earlyField = isForText && dialog.appendChild(Object.assign(document.createElement("input"), { className: "hidden", ariaLabel: "Loading" }));
+  const earlyField = isForText && dialog.appendChild(Object.assign(document.createElement("input"), { className: "hidden", ariaLabel: gettext("Loading") }));
   (earlyField || dialog).focus(); // otherwise a typed space would press the close button
 
   const composer = import("./composer.js").catch(() => {}); // pages without a composer don't load it
@@ -55,9 +58,9 @@ async function openDialog(url) {
   if (signal.aborted) return;
   if (html && isReady && response.ok && !response.redirected) return fill(html, earlyField);
   await closeDialog();
-  if (html === undefined) return toast("You seem to be offline. Try again.", { role: "alert" });
+  if (html === undefined) return toast(gettext("You seem to be offline. Try again."), { role: "alert" });
   if (response.ok || response.status === 401) return location.assign(url);
-  toast(decodeURIComponent(response.headers.get("X-Reason") || "That did not work. Try again."), { role: "alert" });
+  toast(readReason(response), { role: "alert" });
 }
 
 // The early field stays until the form's field has the focus, so that the keyboard stays open.

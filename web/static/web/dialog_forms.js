@@ -1,20 +1,21 @@
 // Updates the page after a form in the dialog has succeeded, and asks before typed text is discarded.
 import { closeDialog, guardDialog } from "./dialog.js";
+import { gettext, pgettext } from "./i18n.js";
 import { toast } from "./toast.js";
 import { handlers } from "./updates.js";
 
 const dialog = document.getElementById("dialog");
 
-const nounOf = (id) => (document.querySelector(`[data-id="${id}"]:is(.bubble, [data-message])`) ? "message" : "post");
+const isMessage = (id) => document.querySelector(`[data-id="${id}"]:is(.bubble, [data-message])`);
 
 // Each key is the last segment of a form's URL. `id` identifies the tweet or the user.
 const SUCCESS_HANDLERS = {
   edit(id) {
-    toast(`Your ${nounOf(id)} is saved`);
+    toast(isMessage(id) ? gettext("Your message is saved") : gettext("Your post is saved"));
     handlers.tweet_edited({ id });
   },
   delete(id) {
-    toast(`Your ${nounOf(id)} is deleted`);
+    toast(isMessage(id) ? gettext("Your message is deleted") : gettext("Your post is deleted"));
     // The focus has returned to a menu that is about to go. A post leaves a note, but a message leaves nothing.
     const card = document.getElementById(`t${id}`);
     const successor = card?.matches(".bubble") ? (card.nextElementSibling ?? card.previousElementSibling) : card;
@@ -22,25 +23,25 @@ const SUCCESS_HANDLERS = {
     (successor ?? document.getElementById("main")).focus({ preventScroll: true });
   },
   policy(id) {
-    toast("Your choice is saved");
+    toast(gettext("Your choice is saved"));
     handlers.tweet_edited({ id });
   },
   detach(id) {
-    toast("Your post is removed from the quote");
+    toast(gettext("Your post is removed from the quote"));
     handlers.tweet_edited({ id });
   },
   folder(_, fields) {
     const folder = fields.has("none") ? "" : fields.get("folder").trim();
-    if (!folder) return toast("The bookmark is in no folder");
-    toast(`Moved to ${folder}`, { link: `/bookmarks?${new URLSearchParams({ folder })}`, label: "View" });
+    if (!folder) return toast(gettext("The bookmark is in no folder"));
+    toast(gettext("Moved to %(folder)s", { folder }), { link: `/bookmarks?${new URLSearchParams({ folder })}`, label: gettext("View") });
   },
   mute(id) {
     handlers.muted({ user_id: id });
-    toast("Muted", { link: "/mutes", label: "Muted accounts" });
+    toast(pgettext("confirmation", "Muted"), { link: "/mutes", label: gettext("Muted accounts") });
   },
   block(id) {
     handlers.hidden({ user_id: id });
-    toast("Blocked", { link: "/blocks", label: "Blocked accounts" });
+    toast(pgettext("confirmation", "Blocked"), { link: "/blocks", label: gettext("Blocked accounts") });
   },
 };
 

@@ -1,3 +1,5 @@
+import { conversation } from "./threads.js";
+
 const PATHS_BY_KEY = { h: "/home", e: "/explore", n: "/notifications", m: "/messages", l: "/lists", d: "/drafts", b: "/bookmarks", s: "/settings" };
 const SELECTORS_BY_KEY = { l: ".like", b: ".bookmark", r: ".reply", o: ":is(.warning, .veil):not([open]) > summary, [data-view]" };
 const ITEM_SELECTOR = "main :is(article.tweet:not(.gone), .more-replies, .notice)";
@@ -39,6 +41,11 @@ function openReposts() {
   menu.querySelector("button").focus();
 }
 
+// A thread has nothing to show while its button is hidden, and keeps the order of its replies.
+function showNewItems() {
+  document.querySelector(conversation() ? ".fresh:not([hidden])" : ".fresh")?.click();
+}
+
 function runShortcut(key) {
   if (awaitsPageKey) {
     awaitsPageKey = false;
@@ -49,7 +56,7 @@ function runShortcut(key) {
   else if (key === "g") awaitsPageKey = true;
   else if (key === "/") focusSearch();
   else if (key === "n") document.querySelector("a.compose")?.click();
-  else if (key === ".") document.querySelector(".fresh")?.click();
+  else if (key === ".") showNewItems();
   else if (key === "?") import("./keys_help.js").then(({ showHelp }) => showHelp());
   else if (key === "Enter" && document.activeElement.matches("article:not(.focus)")) document.activeElement.querySelector("a.when, a.cover").click();
   else if (SELECTORS_BY_KEY[key]) currentTweet()?.querySelector(SELECTORS_BY_KEY[key])?.click();

@@ -1,18 +1,23 @@
 // The list of keyboard shortcuts.
+// Translators: The values are keys, as in "g then h".
+import { gettext, pgettext } from "./i18n.js";
+
+const afterG = (keys) => gettext("%(first)s then %(second)s", { first: "g", second: keys });
+
 const SHORTCUTS = [
-  ["j / k", "Next / previous post"],
-  ["Enter", "Open the post"],
-  ["o", "Open its pictures"],
-  ["n", "New post"],
-  ["r", "Reply"],
-  ["l", "Like"],
-  ["t", "Repost or quote"],
-  ["b", "Bookmark"],
-  ["/", "Search"],
-  ["g then h, e, n, b, s", "Home, explore, notifications, bookmarks, settings"],
-  ["g then m, l, d", "Messages, lists, drafts"],
-  [".", "Show new posts"],
-  ["?", "This list"],
+  ["j / k", gettext("Next / previous post")],
+  [pgettext("key", "Enter"), gettext("Open the post")],
+  ["o", gettext("Open its pictures")],
+  ["n", gettext("New post")],
+  ["r", gettext("Reply")],
+  ["l", gettext("Like")],
+  ["t", gettext("Repost or quote")],
+  ["b", gettext("Bookmark")],
+  ["/", gettext("Search")],
+  [afterG("h, e, n, b, s"), gettext("Home, explore, notifications, bookmarks, settings")],
+  [afterG("m, l, d"), gettext("Messages, lists, drafts")],
+  [".", gettext("Show new posts")],
+  ["?", gettext("This list")],
 ];
 
 export function showHelp() {
@@ -23,9 +28,10 @@ export function showHelp() {
     row.append(Object.assign(document.createElement("dd"), { textContent: text }));
     return row;
   });
-  dialog.innerHTML = `<div class="bar"><h2 id="dialog-title">Keyboard shortcuts</h2>
-    <button class="plain" data-close aria-label="Close"><i class="i close" aria-hidden="true"></i></button></div>
+  dialog.innerHTML = `<div class="bar"><h2 id="dialog-title">${gettext("Keyboard shortcuts")}</h2>
+    <button class="plain" data-close><i class="i close" aria-hidden="true"></i></button></div>
     <dl class="keys"></dl>`;
+  dialog.querySelector("button").setAttribute("aria-label", gettext("Close"));
   dialog.querySelector("dl").append(...rows);
   dialog.showModal();
 }

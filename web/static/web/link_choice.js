@@ -1,5 +1,8 @@
 // The "Preview link" button. Links are sent to the server only when it is pressed,
 // because they may be single-use or meant for a direct message.
+import { gettext } from "./i18n.js";
+import { addFullStop, readReason } from "./reasons.js";
+
 const POLL_MS = 1000;
 const MAX_ATTEMPTS = 40;
 const LINK_PATTERN = /\S+\.\S{2,}/g;
@@ -18,19 +21,19 @@ export function startLinkChoice(form) {
 
   async function fetchPreview() {
     const query = (currentQuery = { content: readLinks() });
-    result.textContent = "Fetching the page…";
+    result.textContent = gettext("Fetching the page…");
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       const request = { method: "POST", headers: { "HX-Request": "true" }, body: new URLSearchParams(query) };
       const response = await fetch("/compose/preview", request).catch(() => {});
       const html = await response?.text();
       if (currentQuery !== query) return;
       if (response?.status === 200) return (result.innerHTML = html);
-      if (response?.status === 204) return (result.textContent = "This text gets no preview.");
-      if (response?.status !== 202) return (result.textContent = `${decodeURIComponent(response?.headers.get("X-Reason") || "That did not work. Try again")}.`);
+      if (response?.status === 204) return (result.textContent = gettext("This text gets no preview."));
+      if (response?.status !== 202) return (result.textContent = addFullStop(readReason(response)));
       await new Promise((resolve) => setTimeout(resolve, POLL_MS));
       if (currentQuery !== query || !result.offsetParent) return currentQuery === query && clearPreview(); // the links changed, or the preview was hidden
     }
-    result.textContent = "The preview is not ready yet. Try again.";
+    result.textContent = gettext("The preview is not ready yet. Try again.");
   }
 
   button.hidden = false;

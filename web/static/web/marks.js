@@ -1,4 +1,6 @@
 // Likes and bookmarks show at once, and are reverted if the request fails.
+import { gettext } from "./i18n.js";
+import { readReason } from "./reasons.js";
 import { rememberButtons } from "./restore.js";
 import { toast } from "./toast.js";
 
@@ -46,9 +48,9 @@ function finish(pressedButton, { successful, target: row }) {
 }
 
 function describeError(xhr) {
-  if (!xhr?.status) return "You seem to be offline. Nothing was lost: try again.";
-  if (xhr.status === 429) return "That was a little fast. Try again in a moment.";
-  return decodeURIComponent(xhr.getResponseHeader("X-Reason") || "That did not work. Try again.");
+  if (!xhr?.status) return gettext("You seem to be offline. Nothing was lost: try again.");
+  if (xhr.status === 429) return gettext("That was a little fast. Try again in a moment.");
+  return readReason(xhr);
 }
 
 function showError({ target, detail: { xhr, requestConfig } }) {
@@ -59,7 +61,7 @@ function showError({ target, detail: { xhr, requestConfig } }) {
     // A composer cancels this event, and shows the reason itself.
     const reason = describeError(xhr);
     if (window.htmx.trigger(target, "failed", { reason, xhr })) toast(reason, { role: "alert" });
-  } else if (document.body.dataset.visitor) toast("Your session has ended", { link: logInUrl, label: "Log in again", role: "alert" });
+  } else if (document.body.dataset.visitor) toast(gettext("Your session has ended"), { link: logInUrl, label: gettext("Log in again"), role: "alert" });
   else location.assign(logInUrl);
 }
 
@@ -78,7 +80,7 @@ export function startMarks() {
     const { target, requestConfig, shouldSwap } = detail;
     if (!shouldSwap || !target.dataset.actions) return;
     const confirmation = detail.xhr.getResponseHeader("X-Confirmation");
-    if (confirmation) toast(confirmation);
+    if (confirmation) toast(decodeURIComponent(confirmation));
     detail.selectOverride = ".actions > *"; // the pressed button may be gone, with its inherited attributes
     target.addEventListener("htmx:afterSettle", () => syncButtons(requestConfig.elt, target), { once: true });
   });

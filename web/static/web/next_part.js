@@ -2,6 +2,8 @@
 // because keystrokes during a page load would be lost.
 import { uploadsOf } from "./attachments.js";
 import { dropAutosave, hasAutosave, writeAutosave } from "./autosave.js";
+import { gettext, language } from "./i18n.js";
+import { readReason } from "./reasons.js";
 import { toast } from "./toast.js";
 
 // Rejects if the draft's page at `url` can't be loaded.
@@ -40,32 +42,36 @@ export function saveOnLeaving(form) {
     if (!link || staysHere || !isOpen() || !hasAutosave(form.dataset.autosave)) return;
     event.preventDefault();
     const problem = await save(form);
-    if (!problem || confirm(`Your last part is not in the draft: ${problem}. Leave anyway?`)) location.assign(link.href);
+    // Translators: The value is a sentence that begins with "Your last part is not in the draft".
+    if (!problem || confirm(gettext("%(problem)s. Leave anyway?", { problem }))) location.assign(link.href);
   });
 }
 
 async function saveAndNotify(form) {
   const [draftUrl, index] = [form.getAttribute("action"), form.elements.part.value];
   const problem = await save(form);
-  if (problem) toast(`Your last part is not in the draft: ${problem}`, { link: `${draftUrl}?part=${index}&opened=new`, label: "Open it", role: "alert" });
-  else toast("Draft saved", { link: draftUrl, label: "View" });
+  if (problem) toast(problem, { link: `${draftUrl}?part=${index}&opened=new`, label: gettext("Open it"), role: "alert" });
+  else toast(gettext("Draft saved"), { link: draftUrl, label: gettext("View") });
 }
 
-// Saves the post in the draft. On a failure, it resolves to the reason, and the post remains in its autosave.
+// Saves the post in the draft. On a failure, it resolves to the problem, and the post remains in its autosave.
 async function save(form) {
   const { autosave } = form.dataset;
   if (!hasAutosave(autosave)) return undefined;
-  if (!form.querySelector("[value=save]")) return "it would change a scheduled thread";
+  if (!form.querySelector("[value=save]")) return gettext("Your last part is not in the draft: it would change a scheduled thread");
   const hasUploadIn = (targetState) => uploadsOf(form).some(({ state }) => state === targetState);
   while (hasUploadIn("working")) await new Promise((resolve) => form.addEventListener("uploads", resolve, { once: true }));
-  if (hasUploadIn("failed")) return "an upload has failed";
+  if (hasUploadIn("failed")) return gettext("Your last part is not in the draft: an upload has failed");
   const body = new FormData(form); // ten descriptions can exceed the size of a plain form
   body.set("do", "save");
   const request = { method: "POST", headers: { "HX-Request": "true" }, body };
   const response = await fetch(form.getAttribute("action"), request).catch(() => {});
   if (response?.ok) return dropAutosave(autosave);
-  const reason = response ? decodeURIComponent(response.headers.get("X-Reason") || "your session has ended") : "you seem to be offline";
-  return reason[0].toLowerCase() + reason.slice(1);
+  if (!response) return gettext("Your last part is not in the draft: you seem to be offline");
+  const reason = readReason(response, "");
+  if (!reason) return gettext("Your last part is not in the draft: your session has ended");
+  // In other languages, the first word may need its capital.
+  return gettext("Your last part is not in the draft: %(reason)s", { reason: language === "en" ? reason[0].toLowerCase() + reason.slice(1) : reason });
 }
 
 async function addStyles(page) {

@@ -1,6 +1,8 @@
 // The queue of unsent messages. Each chat's messages are sent one at a time, in order. The queue is an autosave, so the
 // next page continues to send it. Each message has an idempotency key.
 import { dropAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
+import { gettext } from "./i18n.js";
+import { addFullStop, describeRetry, readReason } from "./reasons.js";
 import { toast } from "./toast.js";
 import { Upload } from "./uploads.js";
 
@@ -71,7 +73,7 @@ function uploadOf({ key, id }) {
   if (!uploads.has(key)) {
     const upload = new Upload();
     if (id) upload.follow({ id });
-    else upload.fail("An upload did not finish. Edit the message, and add the file again");
+    else upload.fail(gettext("An upload did not finish. Edit the message, and add the file again."));
     watchUpload(key, upload);
   }
   return uploads.get(key);
@@ -89,7 +91,7 @@ async function post({ key, to, content, pictures: attachments, sensitive }) {
   const headers = { "HX-Request": "true", "X-Visitor": document.forms.act.elements.visitor.value };
   try {
     const response = await fetch("/messages/send", { method: "POST", headers, body, signal: timeoutSignal() });
-    const reason = decodeURIComponent(response.headers.get("X-Reason") || "That did not work");
+    const reason = readReason(response, gettext("That did not work."));
     const { id } = response.ok ? await response.json() : {};
     const isTurnedOff = response.headers.has("X-Turned-Off");
     return { status: response.status, id, reason, isTurnedOff, retryAfter: Number(response.headers.get("Retry-After")) };
@@ -98,7 +100,7 @@ async function post({ key, to, content, pictures: attachments, sensitive }) {
   }
 }
 
-const showRefusal = ({ url }) => toast("A message was not sent", { link: url, label: "Open the chat", role: "alert" });
+const showRefusal = ({ url }) => toast(gettext("A message was not sent"), { link: url, label: gettext("Open the chat"), role: "alert" });
 
 function refuse(message, error) {
   updateMessage(message.key, { error });
@@ -109,16 +111,16 @@ function refuse(message, error) {
 async function attempt(message, failures) {
   const failedUpload = message.pictures.map(uploadOf).find(({ state }) => state !== "ready");
   if (failedUpload) return refuse(message, failedUpload.note);
-  if (Date.now() - message.queuedAt > MAX_AGE_MS) return refuse(message, "It has waited for over an hour.");
+  if (Date.now() - message.queuedAt > MAX_AGE_MS) return refuse(message, gettext("It has waited for over an hour."));
   const { status, id, reason, isTurnedOff, retryAfter } = await post(message);
   const isTemporary = !status || status === 429 || (status >= 500 && !isTurnedOff);
   outbox.isSignedOut = status === SIGNED_OUT_STATUS;
-  outbox.note = isTemporary ? `${status ? "The site is busy" : "No connection"}. Trying again…` : "";
+  outbox.note = isTemporary ? describeRetry(status) : "";
   if (isTemporary || outbox.isSignedOut) {
     emit("change");
     return Math.max(retryAfter, Math.min(2 ** failures, MAX_BACKOFF_SECONDS));
   }
-  if (!id) return refuse(message, `${reason}.`);
+  if (!id) return refuse(message, addFullStop(reason));
   emit("sent", { ...message, id });
   discard(message.key);
 }

@@ -1,10 +1,12 @@
 // Uploads an import file and shows a progress bar. If the server rejects the file, it remains selected in the form.
+import { gettext } from "./i18n.js";
+import { addFullStop, readReason } from "./reasons.js";
 import { toast } from "./toast.js";
 
 const form = document.forms.import;
 const { file, send, cancel } = form.elements;
 const bar = form.querySelector("progress");
-const REASONS_BY_STATUS = { 0: "You seem to be offline", 401: "Your session has ended. Log in again" };
+const REASONS_BY_STATUS = { 0: gettext("You seem to be offline."), 401: gettext("Your session has ended. Log in again.") };
 
 // `textOf` takes the id of an error line and returns its text.
 function showErrors(textOf) {
@@ -29,8 +31,8 @@ function finish({ target: xhr }) {
   setBusy(false);
   if (xhr.status === 204) return showJob();
   if (xhr.status === 422 && xhr.response?.forms.import) return showErrors((id) => xhr.response.getElementById(id).textContent);
-  const reason = REASONS_BY_STATUS[xhr.status] || decodeURIComponent(xhr.getResponseHeader("X-Reason") || "The upload failed");
-  showErrors((id) => id === "import-error" && `${reason}.`);
+  const reason = REASONS_BY_STATUS[xhr.status] || readReason(xhr, gettext("The upload failed."));
+  showErrors((id) => id === "import-error" && addFullStop(reason));
 }
 
 const nameLabel = document.getElementById("file-name");
@@ -42,7 +44,7 @@ showName();
 form.addEventListener("submit", (event) => {
   event.preventDefault();
   const isTooLarge = file.files[0].size > form.dataset.most;
-  showErrors((id) => id === "file-error" && isTooLarge && "The file is too large.");
+  showErrors((id) => id === "file-error" && isTooLarge && gettext("The file is too large."));
   if (isTooLarge) return;
 
   const xhr = new XMLHttpRequest(); // `fetch` cannot report upload progress

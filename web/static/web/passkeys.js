@@ -1,12 +1,15 @@
 // Asks the browser for a passkey, and sends its response in the form's field `passkey`.
+import { gettext } from "./i18n.js";
+import { readReason } from "./reasons.js";
+
 const OPTIONS_URLS = { use: "/login/passkey", add: "/settings/security/passkeys/options" };
 const RESPONSE_FIELDS = ["clientDataJSON", "attestationObject", "authenticatorData", "signature"];
 const RENEWAL_MS = 8 * 60_000; // a challenge lasts ten minutes
 const MESSAGES = {
-  InvalidStateError: "This device already has a passkey for your account.",
-  NotAllowedError: "No passkey was used. Try again, or choose another way.",
+  InvalidStateError: gettext("This device already has a passkey for your account."),
+  NotAllowedError: gettext("No passkey was used. Try again, or choose another way."),
 };
-const DEFAULT_MESSAGE = "The passkey did not work. Try again.";
+const DEFAULT_MESSAGE = gettext("The passkey did not work. Try again.");
 
 class Refusal extends Error {}
 
@@ -36,7 +39,7 @@ async function fetchOptions(form, action) {
     location.assign(response.headers.get("X-Location") ?? location.href);
     return null;
   }
-  if (!response.ok) throw new Refusal(decodeURIComponent(response.headers.get("X-Reason") ?? DEFAULT_MESSAGE));
+  if (!response.ok) throw new Refusal(readReason(response, DEFAULT_MESSAGE));
   const options = await response.json();
   options.challenge = decode(options.challenge);
   if (action === "add") {

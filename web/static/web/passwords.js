@@ -1,9 +1,11 @@
 // Lets people see the password that they type. Without this script, the buttons stay hidden.
+import { gettext } from "./i18n.js";
+
 const inputOf = (button) => button.parentElement.querySelector("input");
 
 function setRevealed(button, isRevealed) {
   inputOf(button).type = isRevealed ? "text" : "password";
-  button.firstElementChild.textContent = isRevealed ? "Hide" : "Show";
+  button.firstElementChild.textContent = isRevealed ? gettext("Hide") : gettext("Show");
   button.hidden = false;
 }
 

@@ -1,8 +1,10 @@
 // Live updates of polls. New numbers change in place, so ticked boxes stay ticked.
+import { ngettext } from "./i18n.js";
+
 const pollsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"] [data-poll="${id}"]`);
 
 function updateCounts(element, { options, num_voters }) {
-  element.querySelector(".voters").textContent = `${num_voters} voter${num_voters === 1 ? "" : "s"}`;
+  element.querySelector(".voters").textContent = ngettext("%(num)s voter", "%(num)s voters", num_voters);
   const maxVotes = Math.max(...options.map((option) => option.num_votes));
   element.querySelectorAll("li:has(progress)").forEach((row, index) => {
     const [value, max] = [options[index].num_votes, num_voters || 1];

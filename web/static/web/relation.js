@@ -1,3 +1,4 @@
+import { gettext } from "./i18n.js";
 import { toast } from "./toast.js";
 import { showNumber } from "./updates.js";
 
@@ -8,5 +9,5 @@ export function syncRelation(form) {
   const link = document.querySelector(`.profile a[href="${form.getAttribute("action")}ers"]`);
   if (link) showNumber(link, Number(form.dataset.followers), "follower");
   const { unfollowed } = form.dataset;
-  if (unfollowed) toast(`You unfollowed @${unfollowed}`, { undo: () => form.querySelector("button").click() });
+  if (unfollowed) toast(gettext("You unfollowed @%(name)s", { name: unfollowed }), { undo: () => form.querySelector("button").click() });
 }

@@ -1,13 +1,16 @@
 // "Back" shows a list as the user left it, even if the browser did not cache the page.
 // Buttons that were pressed since then show their new state.
+import { language } from "./i18n.js";
+
 const MAX_HTML_LENGTH = 2_000_000; // characters
 const MAX_SAVED_BUTTONS = 50;
+const PRESSED_KEY = `pressed ${language}`;
 
 let firstPosition; // Home resumes from here, so that it offers the waiting tweets again
 
 const feed = () => document.getElementById("feed");
 // One URL shows either tab of a members-only site's Home.
-const key = () => `left ${document.body.dataset.visitor || ""} ${location.pathname}${location.search}${feed()?.dataset.tab || ""}`;
+const key = () => `left ${language} ${document.body.dataset.visitor || ""} ${location.pathname}${location.search}${feed()?.dataset.tab || ""}`;
 const read = (name) => JSON.parse(sessionStorage.getItem(name) || "null");
 
 function write(name, value) {
@@ -27,12 +30,12 @@ function saveFeed() {
 }
 
 export function rememberButtons(id, html) {
-  const others = (read("pressed") || []).filter(([otherId]) => otherId !== id);
-  write("pressed", [...others, [id, html]].slice(-MAX_SAVED_BUTTONS));
+  const others = (read(PRESSED_KEY) || []).filter(([otherId]) => otherId !== id);
+  write(PRESSED_KEY, [...others, [id, html]].slice(-MAX_SAVED_BUTTONS));
 }
 
 function restoreButtons() {
-  for (const [id, html] of read("pressed") || []) {
+  for (const [id, html] of read(PRESSED_KEY) || []) {
     for (const buttons of document.querySelectorAll(`[data-actions="${id}"]`)) buttons.outerHTML = html;
   }
   if (feed()) window.htmx?.process(feed());

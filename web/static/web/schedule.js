@@ -1,4 +1,5 @@
 // Suggests a time in the browser's time zone, and lets the user choose another zone.
+import { gettext } from "./i18n.js";
 import { localZone } from "./zones.js";
 
 const MINUTE_MS = 60 * 1000;
@@ -23,7 +24,7 @@ function startCitySearch() {
     const [query, options] = [normalize(city.value), [...city.form.elements.zone.options]];
     const option = options.find(({ text }) => normalize(text).startsWith(query)) ?? options.find(({ text }) => normalize(text).includes(query));
     if (query && option) option.selected = true;
-    document.getElementById("city-found").textContent = query && (option ? `Selected ${option.text}.` : "No zone has this name. Try a capital nearby.");
+    document.getElementById("city-found").textContent = query && (option ? gettext("Selected %(zone)s.", { zone: option.text }) : gettext("No zone has this name. Try a capital nearby."));
   };
   city.onkeydown = (event) => event.key === "Enter" && event.preventDefault();
 }

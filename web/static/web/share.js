@@ -1,4 +1,5 @@
 // The device's native share sheet. Only browsers that have one load this module.
+import { gettext } from "./i18n.js";
 import { toast } from "./toast.js";
 
 document.documentElement.classList.add("can-share");
@@ -9,6 +10,6 @@ document.addEventListener("click", ({ target }) => {
   menu.open = false;
   menu.querySelector("summary").focus();
   navigator.share({ url: new URL(button.dataset.share, location).href }).catch(({ name }) => {
-    if (name !== "AbortError") toast("Sharing failed. Copy the link instead.", { role: "alert" });
+    if (name !== "AbortError") toast(gettext("Sharing failed. Copy the link instead."), { role: "alert" });
   });
 });

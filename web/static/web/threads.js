@@ -1,4 +1,5 @@
 // A thread's page subscribes to its replies, and removes duplicate replies.
+import { gettext } from "./i18n.js";
 import { toast } from "./toast.js";
 
 const MAX_REPLY_TOPICS = 90; // a connection has at most 100 subscriptions
@@ -24,6 +25,6 @@ export function startThreads() {
     detail.serverResponse = partial.innerHTML;
     const firstId = partial.querySelector(".tweet")?.dataset.id;
     if (firstId) setTimeout(() => find(firstId)?.focus({ preventScroll: true }));
-    else toast("The other replies are unavailable.", { role: "alert" });
+    else toast(gettext("The other replies are unavailable."), { role: "alert" });
   });
 }

@@ -1,4 +1,6 @@
-// Replaces dates by ages, such as "5m", in the reader's language and time zone.
+// Replaces dates by ages, such as "5m", in the page's language. Dates follow the browser.
+import { language, pgettext } from "./i18n.js";
+
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
@@ -8,17 +10,17 @@ const dateFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
 
 function formatAge(date) {
   const seconds = Math.max(0, (Date.now() - date) / 1000);
-  if (seconds < MINUTE) return "now";
-  if (seconds < HOUR) return `${Math.floor(seconds / MINUTE)}m`;
-  if (seconds < DAY) return `${Math.floor(seconds / HOUR)}h`;
-  if (seconds < 7 * DAY) return `${Math.floor(seconds / DAY)}d`;
+  if (seconds < MINUTE) return pgettext("age", "now");
+  if (seconds < HOUR) return pgettext("age in minutes", "%(num)sm", { num: Math.floor(seconds / MINUTE) });
+  if (seconds < DAY) return pgettext("age in hours", "%(num)sh", { num: Math.floor(seconds / HOUR) });
+  if (seconds < 7 * DAY) return pgettext("age in days", "%(num)sd", { num: Math.floor(seconds / DAY) });
   return (date.getFullYear() === new Date().getFullYear() ? dayFormat : dateFormat).format(date);
 }
 
 function formatTimeLeft(date) {
   const seconds = (date - Date.now()) / 1000;
   const [size, unit] = seconds >= 2 * DAY ? [DAY, "day"] : seconds >= HOUR ? [HOUR, "hour"] : [MINUTE, "minute"];
-  return new Intl.RelativeTimeFormat("en").format(Math.max(1, Math.round(seconds / size)), unit);
+  return new Intl.RelativeTimeFormat(language).format(Math.max(1, Math.round(seconds / size)), unit);
 }
 
 export function showTimes(root) {

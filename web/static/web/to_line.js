@@ -1,5 +1,7 @@
 // The To line of a direct message, loaded when a composer shows it. The server resolves the names.
 import { startCompleting } from "./complete.js";
+import { gettext } from "./i18n.js";
+import { addFullStop, readReason } from "./reasons.js";
 
 export function startToLine(form) {
   const { content, to_names: namesField, visibility } = form.elements;
@@ -19,7 +21,7 @@ export function startToLine(form) {
     const response = await fetch("/compose/recipients", { method: "POST", headers: { "HX-Request": "true" }, body }).catch(() => {});
     if (!field.value.startsWith(value) || !isMessage() || content.readOnly) return "";
     if (!response?.ok) {
-      setAlert(`${decodeURIComponent(response?.headers.get("X-Reason") || "That did not work. Try again")}.`, "error");
+      setAlert(addFullStop(readReason(response)), "error");
       return "";
     }
     const { html, rest } = await response.json();
@@ -64,6 +66,6 @@ export function startToLine(form) {
     if (event.target !== form || !isEmpty()) return;
     event.preventDefault();
     movedNames = await moveNames(content, "content");
-    if (movedNames) setAlert("Not sent yet: check the To line.");
+    if (movedNames) setAlert(gettext("Not sent yet: check the To line."));
   });
 }

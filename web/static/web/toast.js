@@ -1,3 +1,5 @@
+import { gettext } from "./i18n.js";
+
 let currentToast;
 
 export function toast(text, { link, label, undo, role = "status" } = {}) {
@@ -8,7 +10,7 @@ export function toast(text, { link, label, undo, role = "status" } = {}) {
   currentToast.textContent = text;
   if (link) currentToast.append(" · ", Object.assign(document.createElement("a"), { href: link, textContent: label }));
   if (undo) {
-    const button = Object.assign(document.createElement("button"), { textContent: "Undo" });
+    const button = Object.assign(document.createElement("button"), { textContent: gettext("Undo") });
     button.addEventListener("click", () => {
       currentToast.remove();
       undo();

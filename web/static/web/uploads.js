@@ -1,13 +1,16 @@
 // Uploads files to the server.
+import { gettext } from "./i18n.js";
+import { addFullStop, describeRetry, readReason } from "./reasons.js";
+
 const UPLOAD_URL = "/compose/media";
 const TEMPORARY_STATUSES = [0, 429, 502, 503, 504]; // 0: no connection
 const MAX_TRIES = 6;
 const MAX_BACKOFF_SECONDS = 60; // a longer Retry-After is shown as an error
 const REASONS_BY_STATUS = {
-  0: "You seem to be offline",
-  401: "Your session has ended. Log in again",
-  404: "This upload has expired. Add the file again",
-  413: "This file is too large",
+  0: gettext("You seem to be offline."),
+  401: gettext("Your session has ended. Log in again."),
+  404: gettext("This upload has expired. Add the file again."),
+  413: gettext("This file is too large."),
 };
 
 const sleep = (seconds) => new Promise((resolve) => setTimeout(resolve, seconds * 1000));
@@ -16,13 +19,13 @@ let queue = Promise.resolve(); // one file at a time, so the first is ready earl
 // Fires "change". `state` is working, ready, failed or removed, and `note` describes the state.
 export class Upload extends EventTarget {
   state = "working";
-  note = "Waiting…";
+  note = gettext("Waiting…");
   key = String(Math.random()).slice(2); // the idempotency key
   #xhr;
 
   // `fields` has the file. Resolves when the upload is no longer working.
   async send(fields = this.fields) {
-    this.update({ fields, state: "working", note: "Waiting…", canRetry: false });
+    this.update({ fields, state: "working", note: gettext("Waiting…"), canRetry: false });
     if (this.media) return this.follow(this.media);
     const body = new FormData();
     for (const [name, value] of Object.entries({ key: this.key, ...fields })) body.append(name, value);
@@ -44,7 +47,7 @@ export class Upload extends EventTarget {
   }
 
   fail(reason, canRetry = false) {
-    this.update({ state: "failed", note: `${reason[0].toUpperCase()}${reason.slice(1)}.`, canRetry });
+    this.update({ state: "failed", note: addFullStop(reason[0].toUpperCase() + reason.slice(1)), canRetry });
   }
 
   remove() {
@@ -66,10 +69,10 @@ export class Upload extends EventTarget {
       if (response?.media) return this.#accept(response.media);
       const seconds = Math.max(Number(xhr.getResponseHeader("Retry-After")) || 0, 2 ** (tries - 1));
       if (!TEMPORARY_STATUSES.includes(status) || tries === MAX_TRIES || seconds > MAX_BACKOFF_SECONDS) {
-        const reason = decodeURIComponent(xhr.getResponseHeader("X-Reason") || "The upload failed");
+        const reason = readReason(xhr, gettext("The upload failed."));
         return this.fail(REASONS_BY_STATUS[status] || reason, ![404, 413, 422].includes(status));
       }
-      this.update({ note: `${status ? "The site is busy" : "No connection"}. Trying again…` });
+      this.update({ note: describeRetry(status) });
       await sleep(seconds + Math.random() / 2);
     }
   }
@@ -77,7 +80,7 @@ export class Upload extends EventTarget {
   #accept(media) {
     if (media.state === "failed") this.fail(media.error);
     else if (media.state === "ready") this.update({ media, state: "ready", note: "" });
-    else this.update({ media, note: "Processing…" });
+    else this.update({ media, note: gettext("Processing…") });
   }
 
   // `fetch` can't report upload progress.
@@ -87,8 +90,8 @@ export class Upload extends EventTarget {
     xhr.responseType = "json";
     xhr.setRequestHeader("HX-Request", "true");
     xhr.setRequestHeader("X-Visitor", document.forms.act.elements.visitor.value);
-    xhr.upload.onprogress = ({ loaded, total }) => this.update({ note: "Uploading…", progress: loaded / total });
-    xhr.upload.onload = () => this.update({ note: "Processing…" });
+    xhr.upload.onprogress = ({ loaded, total }) => this.update({ note: gettext("Uploading…"), progress: loaded / total });
+    xhr.upload.onload = () => this.update({ note: gettext("Processing…") });
     xhr.send(body);
     return new Promise((resolve) => (xhr.onloadend = () => resolve(xhr)));
   }
@@ -104,4 +107,4 @@ export function showProgress(container, { state, note, progress }) {
   line.classList.toggle("error", state === "failed");
 }
 
-export const tooLarge = (file, maxBytes) => file.size > maxBytes && `This file is larger than ${maxBytes / 2 ** 20} MB`;
+export const tooLarge = (file, maxBytes) => file.size > maxBytes && gettext("This file is larger than %(size)s MB.", { size: maxBytes / 2 ** 20 });

@@ -2,17 +2,25 @@
 // The images are in a scrolling row, so the browser handles swiping and zooming.
 import { closeDialog, showDialog } from "./dialog.js";
 import { renewCard } from "./gallery.js";
+import { gettext } from "./i18n.js";
 import { showTimes } from "./times.js";
 
+const LABELS = {
+  close: gettext("Close"),
+  fullSize: gettext("Full size"),
+  previous: gettext("Previous picture"),
+  next: gettext("Next picture"),
+  pictures: gettext("Pictures"),
+};
 const VIEWER_HTML = `<div class="viewer">
   <header>
-    <button class="plain" data-close aria-label="Close"><i class="i close" aria-hidden="true"></i></button>
+    <button class="plain" data-close aria-label="${LABELS.close}"><i class="i close" aria-hidden="true"></i></button>
     <h2 id="dialog-title" aria-live="polite"></h2>
-    <a target="_blank">Full size</a>
-    <button class="plain" data-step="-1" aria-label="Previous picture"><i class="i back" aria-hidden="true"></i></button>
-    <button class="plain" data-step="1" aria-label="Next picture"><i class="i back" aria-hidden="true"></i></button>
+    <a target="_blank">${LABELS.fullSize}</a>
+    <button class="plain" data-step="-1" aria-label="${LABELS.previous}"><i class="i back" aria-hidden="true"></i></button>
+    <button class="plain" data-step="1" aria-label="${LABELS.next}"><i class="i back" aria-hidden="true"></i></button>
   </header>
-  <div class="slides" tabindex="0" role="group" aria-label="Pictures"></div>
+  <div class="slides" tabindex="0" role="group" aria-label="${LABELS.pictures}"></div>
 </div>`;
 const STEPS_BY_KEY = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity };
 
@@ -93,7 +101,7 @@ async function showImages(link) {
     if (index === currentIndex || !links[index]) return;
     currentIndex = index;
     loadFullSize(slides.children[index], links[index].href, link);
-    viewer.querySelector("h2").textContent = links.length > 1 ? `Picture ${currentIndex + 1} of ${links.length}` : "Picture";
+    viewer.querySelector("h2").textContent = links.length > 1 ? gettext("Picture %(number)s of %(total)s", { number: currentIndex + 1, total: links.length }) : gettext("Picture");
     viewer.querySelector("a").href = links[currentIndex].href;
     for (const button of viewer.querySelectorAll("[data-step]")) {
       button.hidden = links.length === 1;

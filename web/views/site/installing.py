@@ -1,10 +1,12 @@
 """The files that make the site a progressive web app. They contain nothing private."""
 
+import json
 from functools import cache
 from pathlib import Path
 
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
+from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.languages import current_language
@@ -55,7 +57,9 @@ def service_worker(request: HttpRequest) -> HttpResponse:
         "Content-Security-Policy": "default-src 'none'; connect-src 'self'; img-src 'self'",
         "Cache-Control": "no-cache",
     }
-    script = _read_worker() + f"// Language: {current_language()}\n".encode()
+    title = json.dumps(_("You have a new notification"))
+    appendix = f"\n// Language: {current_language()}\nconst FALLBACK_TITLE = {title};\n"
+    script = _read_worker() + appendix.encode()
     return HttpResponse(script, "text/javascript; charset=utf-8", headers=headers)
 
 

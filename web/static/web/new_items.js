@@ -1,0 +1,99 @@
+// New items wait behind a button. A page has at most one such button, for tweets, notifications or requests.
+// The button is hidden until an event arrives, which loads this module.
+import { gettext, ngettext } from "./i18n.js";
+import { conversation } from "./threads.js";
+import { toast } from "./toast.js";
+import { topic, topics } from "./updates.js";
+
+const MAX_PLACED_REPLIES = 20; // more new replies reload the whole thread
+const OWN_TWEET_DELAY_MS = 3000; // gives the composer time to show its tweet
+const LABELS_BY_NOUN = {
+  post: (number) => (number ? ngettext("%(num)s new post", "%(num)s new posts", number) : gettext("New posts")),
+  request: (number) => (number ? ngettext("%(num)s new request", "%(num)s new requests", number) : gettext("New requests")),
+  notification: () => gettext("New notifications"),
+};
+
+const isForTopics = (to) => topics().some((name) => to.includes(name));
+const button = () => document.querySelector(".fresh");
+
+const newItems = {
+  ids: new Map(), // each entry's tweet id, so reposts of a tweet count once
+  others: false, // true if there are uncounted items
+
+  isFor: (kind) => button()?.dataset.event === kind,
+  add(kind, id, tweetId = id) {
+    if (!this.isFor(kind) || document.getElementById(`t${id}`)) return;
+    this.ids.set(id, tweetId);
+    this.show();
+  },
+  remove(...ids) {
+    for (const id of ids) this.ids.delete(id);
+    this.show();
+  },
+  setOthers(hasOthers) {
+    this.others = hasOthers;
+    this.show();
+  },
+  show() {
+    if (!button()) return;
+    const [{ noun }, number] = [button().dataset, new Set(this.ids.values()).size];
+    button().hidden = !number && !this.others;
+    button().querySelector("span").textContent = LABELS_BY_NOUN[noun](number);
+  },
+};
+
+export function onTweet(tweet, to) {
+  const { visitor } = document.body.dataset;
+  const isForPage = isForTopics(to) || to.includes(`tweet:${tweet.parent_id}`);
+  if (tweet.reposted_by?.username === visitor || !isForPage) return;
+  const isRepeat = tweet.repeats && !tweet.parent_id; // Home may have left a reply out
+  if ((tweet.side_talk || isRepeat) && topic() === "home") return;
+  const add = () => newItems.add("tweet", tweet.entry_id || tweet.id, tweet.id);
+  if (tweet.author?.username !== visitor) add();
+  else setTimeout(add, OWN_TWEET_DELAY_MS);
+}
+
+export const onDeleted = (id) => newItems.remove(id);
+
+export function onNotification(id) {
+  if (newItems.isFor("notification") && !document.getElementById(`n${id}`)) newItems.setOthers(true);
+}
+
+// The notifications were read elsewhere, or removed.
+export function onAllRead() {
+  if (newItems.isFor("notification")) newItems.setOthers(false);
+}
+
+export function onFollowRequest(user) {
+  if (user.relation.requested_by) newItems.add("request", user.id);
+}
+
+export function onReset(to) {
+  if (!isForTopics(to)) return;
+  const offer = () => newItems.setOthers(true);
+  if (newItems.others || String(to) !== "home") return offer();
+  import("./feed_news.js").then(async ({ hasNews }) => (await hasNews()) && offer()).catch(offer);
+}
+
+// In a thread the button adds the new replies, so that open branches stay open.
+function placeReplies(event) {
+  if (event.target !== button() || !conversation() || newItems.others || newItems.ids.size > MAX_PLACED_REPLIES) return;
+  event.preventDefault();
+  const ids = [...newItems.ids.keys()];
+  import("./new_replies.js")
+    .then(({ showReplies }) => showReplies(ids))
+    .then(() => newItems.remove(...ids), () => toast(gettext("The replies could not be loaded. Try again."), { role: "alert" }));
+}
+
+document.addEventListener("htmx:confirm", placeReplies);
+
+// Tweets that arrive while the button is loading stay behind the button.
+let loadedIds = [];
+document.addEventListener("htmx:beforeRequest", ({ target }) => {
+  if (target.matches?.(".fresh")) loadedIds = [...newItems.ids.keys()];
+});
+document.addEventListener("htmx:afterRequest", ({ target, detail }) => {
+  if (!target.matches?.(".fresh") || !detail.successful) return;
+  newItems.remove(...loadedIds);
+  newItems.setOthers(false);
+});
