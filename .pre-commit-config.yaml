@@ -10,4 +10,5 @@ repos:
       - { id: check-migrations, name: migrations, entry: make --silent check-migrations, language: system, pass_filenames: false, always_run: true }
       - { id: check-secrets, name: secrets, entry: make --silent check-secrets, language: system, pass_filenames: false, always_run: true }
       - { id: check-protos, name: generated protos, entry: make --silent check-protos, language: system, pass_filenames: false, always_run: true }
+      - { id: check-translations, name: translations, entry: make --silent check-translations, language: system, pass_filenames: false, always_run: true }
       - { id: check-manual, name: manual, entry: make --silent check-manual, language: system, pass_filenames: false, always_run: true }

@@ -27,7 +27,7 @@ DJHTML = git ls-files -z '*.html' | xargs -0 $(BIN)/python -m djhtml --tabwidth 
 NEW_ENOUGH = { $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || { \
 	echo "$(PYTHON) is missing or older than Python 3.11: install it or name another: make PYTHON=python3.12 ..." >&2; exit 1; }; }
 
-CHECKS = check-format check-lint check-names check-types check-imports check-migrations check-secrets check-protos check-manual
+CHECKS = check-format check-lint check-names check-types check-imports check-migrations check-secrets check-protos check-translations check-manual
 
 .PHONY: help run test test-system test-clients chaos fuzz pictures services services-stop stack stack-stop stack-restart stack-status stack-logs \
 	hosts hosts-stop format check $(CHECKS) audit-deps protos translations requirements load bench bench-peers profile
@@ -93,7 +93,7 @@ format: .venv/dev ## format the Python code, and indent the templates
 	$(BIN)/python -m ruff format .
 	$(DJHTML)
 
-check: $(CHECKS) ## everything but the tests: format, lint, names, types, imports, migrations, secrets, protos, manual
+check: $(CHECKS) ## everything but the tests: format, lint, names, types, imports, migrations, secrets, protos, translations, manual
 
 check-format: .venv/dev
 	$(BIN)/python -m ruff format --check .

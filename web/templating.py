@@ -129,8 +129,8 @@ def environment(**options: Any) -> Environment:
     for name in ("new_items_button", "next_link", "gallery", "poll_fields"):
         jinja.globals[name] = _load_macro(jinja, f"web/{name}.html", name)
     jinja.globals["no_poll_fields"] = _load_macro(jinja, "web/poll_fields.html", "poll_fields")()
-    pictures_tool = _load_macro(jinja, "web/composer_fields.html", "pictures_tool")
-    jinja.globals["empty_pictures_tool"] = pictures_tool()
+    render_tool = _load_macro(jinja, "web/composer_fields.html", "pictures_tool")
+    jinja.globals["empty_pictures_tool"] = render_tool()
     jinja.globals["name_problem"] = name_problem
     jinja.globals["default_description"] = DEFAULT_DESCRIPTION
     jinja.globals |= {"public_label": PUBLIC_LABEL, "unlisted_label": UNLISTED_LABEL}
