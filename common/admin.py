@@ -16,13 +16,14 @@ from django.template.response import TemplateResponse
 from django.urls import URLPattern
 from django.utils.formats import date_format
 from django.utils.functional import cached_property
+from django.utils.text import capfirst
 from django.utils.timezone import get_current_timezone_name, localtime
 from django.utils.translation import gettext as _
 
 from common.errors import ServiceError
 from common.http import multipart
 from common.http.exceptions import STATUS
-from common.languages import in_english
+from common.languages import ENGLISH, current_language, in_english
 from common.limits.media import MEGABYTE
 from common.text.lines import with_lf
 
@@ -101,6 +102,23 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
             return HttpResponseRedirect(request.get_full_path())
         return super().response_action(request, queryset, *args, **kwargs)
 
+    # Django builds its titles around the model's name, which is bad grammar in other languages.
+    def changelist_view(
+        self, request: HttpRequest, extra_context: dict[str, Any] | None = None
+    ) -> HttpResponse:
+        context = _name_page(self.opts.verbose_name_plural) | (extra_context or {})
+        return super().changelist_view(request, context)
+
+    def changeform_view(
+        self,
+        request: HttpRequest,
+        object_id: str | None = None,
+        form_url: str = "",
+        extra_context: dict[str, Any] | None = None,
+    ) -> HttpResponse:
+        context = _name_page(self.opts.verbose_name) | (extra_context or {})
+        return super().changeform_view(request, object_id, form_url, context)
+
     def formfield_for_dbfield(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
         field = super().formfield_for_dbfield(db_field, request, **kwargs)
         if isinstance(field, CharField) and db_field.name in _PROSE_FIELDS:
@@ -131,6 +149,10 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
                 if text and not text.startswith("["):  # Django translates its own entries of JSON
                     entry.change_message = _(text) + colon + reason
         return response
+
+
+def _name_page(noun: object) -> dict[str, Any]:
+    return {} if current_language() == ENGLISH else {"title": capfirst(str(noun))}
 
 
 class MultilineField(CharField):

@@ -33,7 +33,7 @@ from common.http.throttling import client_address
 from common.ids import parse_id
 from twitter_project import admin_index, admin_login
 from upkeep.health import read_health
-from upkeep.version import describe_version
+from upkeep.version import DATA_FORMAT, VERSION
 from web import zones
 from web.identities import describe_provider
 
@@ -41,7 +41,7 @@ View = TypeVar("View", bound=Callable[..., Any])
 
 _ZONE_COOKIE = "admin_zone"  # admin_zone.js sets it
 # On a phone, admin_lists.css shows each row of these lists as a card.
-_CARD_MODELS = ("application", "case", "invitation", "user")
+_CARD_MODELS = ("application", "case", "invitation", "logentry", "user")
 # The list of recent actions translates the stored names of these models' rows.
 _MODELS_WITH_FIXED_NAMES = ("sitepage", "siteprofile")
 
@@ -100,7 +100,8 @@ class Site(AdminSite):
             "models_with_fixed_names": _MODELS_WITH_FIXED_NAMES,
             "sends_email": texts.can_send(),
             "waiting": SimpleLazyObject(partial(_find_waiting, request)),
-            "microblog_version": describe_version(),
+            "version": VERSION,
+            "data_format": DATA_FORMAT,
         }
 
     def index(

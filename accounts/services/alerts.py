@@ -7,6 +7,7 @@ from django.conf import settings
 from django.db.models import F, Value
 from django.db.models.functions import Coalesce, Greatest
 from django.utils import timezone
+from django.utils.translation import gettext as _
 from django.utils.translation import ngettext_lazy
 
 from accounts.mail import texts
@@ -91,5 +92,7 @@ def _send(user_id: int) -> Outcome | None:
         email=user.email,
         username=user.username,
         summary=", ".join(work),
-        links="\n".join(f"{label}: {url}" for label, url in work.items()),
+        links="\n".join(
+            _("%(work)s: %(url)s") % {"work": label, "url": url} for label, url in work.items()
+        ),
     )

@@ -1,1 +1,1 @@
-DATETIME_FORMAT = "j M Y, H:i T"
+DATETIME_FORMAT = "j N Y, H:i T"

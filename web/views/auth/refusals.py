@@ -27,8 +27,9 @@ def translate_message(error: ServiceError) -> str:
 
 def _describe_invalid_username(name: str) -> str:
     """Names only the violated condition, whereas the API's error states the whole rule."""
-    if " " in name:
-        return _("a username has no spaces. Try %(name)s") % {"name": "_".join(name.split())}
+    joined_name = "_".join(name.split())
+    if " " in name and accounts.is_username(joined_name):
+        return _("a username has no spaces. Try %(name)s") % {"name": joined_name}
     if name.isdigit():
         return _("add a letter")
     if name.strip(".-") != name:

@@ -43,6 +43,7 @@ def test_the_welcome_offers_to_import_tweets_and_not_follows_of_other_sites(alic
     [
         ("dora m", "A username has no spaces. Try dora_m."),
         ("dörte", "Use only the letters a to z, digits, dots, hyphens and underscores."),
+        ("dörte m", "Use only the letters a to z, digits, dots, hyphens and underscores."),
         ("dora.", "A username cannot begin or end with a dot or a hyphen."),
     ],
 )
