@@ -1,1 +1,1 @@
-DATETIME_FORMAT = "j M Y, H:i T"
+DATETIME_FORMAT = "j b Y, H:i T"
