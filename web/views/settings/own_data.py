@@ -32,7 +32,8 @@ def overview(request: Request) -> HttpResponse:
             archives.start_export(request.POST.get("password"))
         except Forbidden as error:
             field = "password" if "password" in request.POST else "session"
-            raise Invalid.of_field(field, error.message) from None
+            problem = error.fields.get(field, [error.message])[0]
+            raise Invalid.of_field(field, problem) from None
 
     return (
         _submit(request, "export", start) if request.method == "POST" else _render_overview(request)

@@ -36,6 +36,7 @@ NAMES = {"alice", "bob", "carol", "bread", "hello", "testserver"}
 ENGLISH_PAGES = ("/docs", "/about/design", "/admin")
 # They end the session or leave the language, which a rollback does not undo.
 LAST_FORMS = ("/logout", "/settings/language", "/settings/sessions")
+REPEATED_LABEL = re.compile(r"\b(\w+): \1:")
 HTML = {"Accept": "text/html"}
 
 
@@ -134,7 +135,9 @@ def test_no_page_or_refusal_has_a_latin_word(
         results = [*pages.items(), *submit_forms(browser, pages, "")]
         results += submit_forms(browser, pages, "猫" * 3000)
         for path, html in results:
-            words |= dict.fromkeys(find_latin_words(read_page(html), allowed=NAMES), path)
+            text = read_page(html)
+            words |= dict.fromkeys(find_latin_words(text, allowed=NAMES), path)
+            assert not REPEATED_LABEL.search(text), path
             opened_paths.add(path)
 
     assert {"/drafts", "/help/writing", "POST /signup", "POST /settings/password"} <= opened_paths
