@@ -14,6 +14,8 @@ from common.languages import has_several_languages, is_offered
 from grpc_services.people import acting
 
 _COOKIE_LIFETIME = timedelta(days=400)
+# It holds a choice that somebody has made while logged out, until the next log-in.
+_STRANGERS_COOKIE = "chosen_language"
 _MACHINE_COMMENT = b"# machine-translated"
 
 
@@ -23,28 +25,26 @@ def is_machine_translated(language: str) -> bool:
     return any(_MACHINE_COMMENT in path.read_bytes().splitlines() for path in catalogues)
 
 
-def remember(response: HttpResponse, language: str) -> None:
-    response.set_cookie(
-        settings.LANGUAGE_COOKIE_NAME,
-        language,
-        max_age=_COOKIE_LIFETIME,
-        httponly=True,
-        samesite="Lax",
-    )
+def remember(response: HttpResponse, language: str, *, is_stranger: bool = False) -> None:
+    for name in (settings.LANGUAGE_COOKIE_NAME, *([_STRANGERS_COOKIE] if is_stranger else [])):
+        response.set_cookie(name, language, max_age=_COOKIE_LIFETIME, httponly=True, samesite="Lax")
 
 
 def synchronize(request: HttpRequest, response: HttpResponse, *, token: str) -> None:
     """Gives a browser that logs in the account's language.
 
-    An account without a language gets the one that was chosen in this browser. The log-in succeeds
-    even if this fails.
+    An account without a language gets the one that was chosen before the log-in, but never that of
+    the browser's previous member. The log-in succeeds even if this fails.
     """
     if not has_several_languages():
         return
-    chosen_language = request.COOKIES.get(settings.LANGUAGE_COOKIE_NAME, "")
+    strangers_language = request.COOKIES.get(_STRANGERS_COOKIE, "")
+    response.delete_cookie(_STRANGERS_COOKIE)
     with suppress(ServiceError, *OUTAGES), acting(token=token, address=client_address(request)):
         stored_language = accounts.get_preferences().get("page_language", "")
         if is_offered(stored_language):
             remember(response, stored_language)
-        elif is_offered(chosen_language):
-            accounts.update_preferences(page_language=chosen_language)
+        elif is_offered(strangers_language):
+            accounts.update_preferences(page_language=strangers_language)
+        else:
+            response.delete_cookie(settings.LANGUAGE_COOKIE_NAME)

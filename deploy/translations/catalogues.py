@@ -79,5 +79,8 @@ def _create(locale: str | None) -> Catalog:
 def _describe_gaps(path: Path, catalogue: Catalog) -> str:
     gaps = [message for message in catalogue if message.id and not is_translated(message)]
     summary = f"{path.relative_to(sources.ROOT)}: {len(gaps)} of {len(catalogue)} texts are missing"
-    examples = (f"  {list_forms(message.id)[0][:90]!r}" for message in gaps[:10])
+    examples = (
+        f"  {list_forms(gap.id)[0][:90]!r}" + (f" (msgctxt {gap.context!r})" if gap.context else "")
+        for gap in gaps[:10]
+    )
     return "\n".join([summary, *examples, *(["  ..."] if len(gaps) > 10 else [])])

@@ -22,5 +22,5 @@ def choose(request: Request) -> HttpResponse:
         return response
     if request.visitor:
         accounts.update_preferences(page_language=language)
-    page_languages.remember(response, language)
+    page_languages.remember(response, language, is_stranger=not request.visitor)
     return response

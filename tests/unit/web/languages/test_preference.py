@@ -64,6 +64,19 @@ def test_a_strangers_choice_is_kept_at_the_log_in_unless_the_account_has_one(
     assert (language_of(bobs), get_preferences(bob.id).page_language) == ("ru", "ru")
 
 
+def test_a_browsers_next_member_does_not_inherit_the_language(
+    alice: User, bob: User, client: Client
+) -> None:
+    choose(client, "en")
+    client.post("/login", {"email": alice.email, "password": PASSWORD})
+    client.post("/logout")
+    assert language_of(client) == "en"
+
+    client.post("/login", {"email": bob.email, "password": PASSWORD})
+
+    assert (language_of(client), get_preferences(bob.id).page_language) == ("ru", "")
+
+
 def test_the_chooser_refuses_other_languages_and_other_sites(client: Client) -> None:
     response = client.post("/settings/language", {"language": "ja"}, follow=True)
     assert translate("This site does not offer that language.") in response.text
