@@ -62,6 +62,7 @@ def read(document: str) -> str:
 
 def sections(text: str) -> set[str]:
     """The anchors of its headings, as GitHub writes them."""
+    text = re.sub(r"{% (end)?trans %}", "", text)  # the help marks its headings for translation
     titles = re.findall(r"^#+ (.+)$", text, re.MULTILINE)
     return {re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-") for title in titles}
 

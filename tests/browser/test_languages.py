@@ -211,7 +211,9 @@ def test_the_composer_and_the_viewer(reader: Reader, alice: Visitor) -> None:
 def test_toasts_and_live_counts(reader: Reader, alice: Visitor, bob: Visitor) -> None:
     page, thread = alice.page, post(alice, content="朝", poll_1="はい", poll_2="いいえ")
     tweet_id = thread.rpartition("/")[2]
-    page.goto(thread)
+    with page.expect_websocket() as opened:
+        page.goto(thread)
+    opened.value.wait_for_event("framereceived")  # a thread's earlier events are not replayed
 
     submit(bob, f"/t/{tweet_id}/like")
     post(bob, content="夜", reply=tweet_id)
