@@ -9,6 +9,7 @@ import pytest
 from django.utils import translation
 from playwright.sync_api import Locator, Page, expect
 
+from deploy.local.conditions import wait_until
 from tests.support import languages
 from tests.support.languages import find_latin_words, read_page, translate
 from tests.support.servers.serving import FAST_SIGNUP_ENV, start
@@ -211,9 +212,13 @@ def test_the_composer_and_the_viewer(reader: Reader, alice: Visitor) -> None:
 def test_toasts_and_live_counts(reader: Reader, alice: Visitor, bob: Visitor) -> None:
     page, thread = alice.page, post(alice, content="朝", poll_1="はい", poll_2="いいえ")
     tweet_id = thread.rpartition("/")[2]
-    with page.expect_websocket() as opened:
-        page.goto(thread)
-    opened.value.wait_for_event("framereceived")  # a thread's earlier events are not replayed
+    frames: list[str] = []
+    page.on(
+        "websocket", lambda socket: socket.on("framereceived", lambda data: frames.append(data))
+    )
+    page.goto(thread)
+    # A thread's events are not replayed, so wait for its subscription. A call delivers the frames.
+    wait_until(lambda: page.title() and f"tweet:{tweet_id}" in "".join(frames), 30.0)
 
     submit(bob, f"/t/{tweet_id}/like")
     post(bob, content="夜", reply=tweet_id)
