@@ -368,8 +368,20 @@ def test_an_export_has_former_names_defaults_and_detached_quotes(owner, bob, sig
     assert (quote["quote_detached"], quote["quote_of"]) == (True, None)
 
 
+@pytest.mark.parametrize("hides", [True, False])
+def test_an_export_says_whether_its_owner_hides_from_search(owner, hides):
+    owner.patch("/users/me", {"hides_from_search": hides})
+    assert json.loads(jobs.export(owner).read("profile.json"))["hides_from_search"] is hides
+
+
 @pytest.mark.parametrize(
-    "setting", [{"reply_policy": "following"}, {"messages_from": "following"}, {"bot": True}]
+    "setting",
+    [
+        {"reply_policy": "following"},
+        {"messages_from": "following"},
+        {"bot": True},
+        {"hides_from_search": True},
+    ],
 )
 def test_an_import_reports_a_setting_that_it_leaves_out(owner, bob, setting):
     post(owner, content="moved")

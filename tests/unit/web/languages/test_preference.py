@@ -1,5 +1,7 @@
 """A member's language follows them to other browsers, and into their mails and pushes."""
 
+import json
+
 import pytest
 from django.core.mail import EmailMessage
 from django.test import Client
@@ -10,10 +12,13 @@ from accounts import services
 from accounts.mail import texts
 from accounts.models import Application, Preferences, User
 from accounts.selectors import get_preferences
-from tests.support.factories import PASSWORD
+from accounts.services.former_members import send_data
+from tests.support.factories import PASSWORD, UserFactory
+from tests.support.features.jobs import export
 from tests.support.features.mailbox import deliver
 from tests.support.features.push import PushService, push_service  # noqa: F401 fixture
 from tests.support.features.timelines import Person
+from tests.support.fixture_types import Drain, SignIn
 from tests.support.languages import find_latin_words, translate
 from tests.support.visitors.third_party import app_of
 from tests.unit.notifications.push.conftest import subscribe
@@ -142,6 +147,16 @@ def test_a_mail_has_the_recipients_language_and_never_the_requests(
     assert (is_english(mails[alice.email]), is_english(mails[bob.email])) == (True, False)
 
 
+def test_a_suspended_members_mail_has_their_language(alice: User) -> None:
+    User.objects.filter(id=alice.id).update(email_state="confirmed")
+    services.update_preferences(user_id=alice.id, page_language="en")
+    services.suspend(user_id=alice.id)
+
+    send_data(user_id=alice.id, maker=UserFactory.create(is_staff=True, is_superuser=True))
+
+    assert is_english(deliver()[alice.email])
+
+
 def test_every_mail_is_translated(mailoutbox: list[EmailMessage]) -> None:
     names = "author link links member reset_link summary text time tweet_id"
     values = dict.fromkeys(names.split(), "1") | {"unsubscribe_url": "https://club.example/1"}
@@ -173,3 +188,21 @@ def test_each_push_has_its_recipients_language(
     [push] = push_service.read(alices_app)
     assert push["title"] == f"carol {translate('mentioned you')}"
     assert push["preferred_locale"] == "ru"
+
+
+def test_an_export_has_the_language(alice: User, sign_in: SignIn) -> None:
+    services.update_preferences(user_id=alice.id, page_language="en")
+
+    archive = export(sign_in(alice))
+
+    assert json.loads(archive.read("app_settings.jsonl"))["page_language"] == "en"
+
+
+def test_the_language_is_deleted_with_the_account(alice: User, bob: User, drain: Drain) -> None:
+    for user in (alice, bob):
+        services.update_preferences(user_id=user.id, page_language="en")
+
+    services.delete_user(user_id=alice.id)
+    drain()
+
+    assert list(Preferences.objects.values_list("user_id", "page_language")) == [(bob.id, "en")]
