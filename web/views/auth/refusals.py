@@ -4,7 +4,6 @@ from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import Conflict, ServiceError
-from common.tokens.suspension import SUSPENDED_MESSAGE
 from hydration.shapes import Json
 from web.pages.errors import errors_by_field
 
@@ -12,17 +11,10 @@ from web.pages.errors import errors_by_field
 def build_refusal_context(error: ServiceError, username: str = "") -> Json:
     """Returns the status and the errors of the form. `username` is the one that a sign-up chose."""
     errors = errors_by_field(error)
-    if error.message == SUSPENDED_MESSAGE:
-        errors = {"form": [translate_message(error)]}
     if "username" in errors and username.strip() and not accounts.is_username(username.strip()):
         errors["username"] = [_describe_invalid_username(username.strip())]
     taken_fields = list(error.fields) if isinstance(error, Conflict) else []
     return {"status": 422, "errors": errors, "taken_fields": taken_fields}
-
-
-def translate_message(error: ServiceError) -> str:
-    """Translates the one message that the services raise in English, because code compares it."""
-    return _(SUSPENDED_MESSAGE) if error.message == SUSPENDED_MESSAGE else error.message
 
 
 def _describe_invalid_username(name: str) -> str:

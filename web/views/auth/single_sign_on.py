@@ -33,7 +33,7 @@ from web.views.auth.entering import (
     remember_intent,
     welcome,
 )
-from web.views.auth.refusals import build_refusal_context, translate_message
+from web.views.auth.refusals import build_refusal_context
 from web.visitors import LOGGED_OUT_COOKIE, Request, cookie_name, discard_session, has_logged_out
 
 _CALLBACK_PARAMETERS = ("state", "code", "error", "error_description")
@@ -69,7 +69,7 @@ def begin(request: Request) -> HttpResponse:
                 **intent,
             )
     except Invalid as error:
-        return _start_over(request, translate_message(error), intent)
+        return _start_over(request, _(error.message), intent)
     response = redirect_to_step(request, step["url"], step["secret"])
     remember_intent(request, response, intent)
     return response
@@ -89,14 +89,14 @@ def callback(request: Request) -> HttpResponse:
             message = _("That page has expired. You are still logged in as @%(name)s.")
             messages.info(request, message % {"name": request.visitor.username})
             return redirect_within_site(request, intent.get("next"), "/home")
-        response = _start_over(request, translate_message(error), intent)
+        response = _start_over(request, _(error.message), intent)
         # A provider that refuses to ask again must lock nobody out. But if the person has only
         # cancelled, their next try must not enter the previous user's account.
         if query["error"] not in ("", "access_denied"):
             response.delete_cookie(LOGGED_OUT_COOKIE)
         return response
     except Forbidden as error:
-        return _start_over(request, translate_message(error), intent | {"left": "1"})
+        return _start_over(request, _(error.message), intent | {"left": "1"})
     except Unauthenticated:
         if not request.visitor:
             raise
@@ -170,7 +170,7 @@ def log_out_at_provider(request: Request) -> HttpResponse:
         with PROVIDER_SLOTS.take(_busy_error):
             url = accounts.get_sso_logout()["url"]
     except Invalid as error:
-        return _start_over(request, translate_message(error), read_intent(request))
+        return _start_over(request, _(error.message), read_intent(request))
     if not url:
         advice = _("to log out of %(provider)s, open its own site")
         return _start_over(request, advice % {"provider": settings.OIDC_NAME}, read_intent(request))
