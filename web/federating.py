@@ -12,9 +12,10 @@ from common.fediverse.ids import MEDIA_TYPES, tweet_uri, user_uri
 from federation import operations as federation
 from operations.json_types import Author, Tweet, User
 from tweets import operations as tweets
+from web.cookies import COOKIE_LIFETIME
 from web.lookups import find_users
 from web.pages.rendering import is_partial
-from web.visitors import COOKIE_LIFETIME, DECIDED_COOKIE, Request
+from web.visitors import DECIDED_COOKIE, Request
 
 # A redirect to the origin would let that server supply the document for a URL of ours.
 _ONLY_A_COPY = "this page shows a copy: ask the server of its author"

@@ -3,8 +3,9 @@
 from django.conf import settings
 from django.http import HttpResponse
 
+from web.cookies import COOKIE_LIFETIME
 from web.pages.rendering import is_partial
-from web.visitors import COOKIE_LIFETIME, Request
+from web.visitors import Request
 
 EVERYBODY, FOLLOWING = "everybody", "following"
 _COOKIE = "home_tab"

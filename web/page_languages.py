@@ -1,7 +1,6 @@
 """Keeps a reader's language in a cookie, so that pages need no query, and in their account."""
 
 from contextlib import suppress
-from datetime import timedelta
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
@@ -12,22 +11,22 @@ from common.errors import OUTAGES, ServiceError
 from common.http.throttling import client_address
 from common.languages import has_several_languages, is_offered
 from grpc_services.people import acting
+from web.cookies import COOKIE_LIFETIME
 
-_COOKIE_LIFETIME = timedelta(days=400)
 # It holds a choice that somebody has made while logged out, until the next log-in.
 _STRANGERS_COOKIE = "chosen_language"
-_MACHINE_COMMENT = b"# machine-translated"
+_MACHINE_COMMENT = b"\n# machine-translated"
 
 
 def is_machine_translated(language: str) -> bool:
     """Returns whether an entry of the language's catalogues still waits for a reviewer."""
     catalogues = settings.CATALOGUES_DIR.glob(f"{to_locale(language)}/LC_MESSAGES/*.po")
-    return any(_MACHINE_COMMENT in path.read_bytes().splitlines() for path in catalogues)
+    return any(_MACHINE_COMMENT in path.read_bytes() for path in catalogues)
 
 
 def remember(response: HttpResponse, language: str, *, is_stranger: bool = False) -> None:
     for name in (settings.LANGUAGE_COOKIE_NAME, *([_STRANGERS_COOKIE] if is_stranger else [])):
-        response.set_cookie(name, language, max_age=_COOKIE_LIFETIME, httponly=True, samesite="Lax")
+        response.set_cookie(name, language, max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
 
 
 def synchronize(request: HttpRequest, response: HttpResponse, *, token: str) -> None:

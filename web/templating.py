@@ -126,9 +126,10 @@ def environment(**options: Any) -> Environment:
     }
     jinja.globals["limits"] = media
     # These macros are globals, because importing them in templates would take 2% of a page's time.
-    for name in ("new_items_button", "next_link", "gallery", "poll_fields"):
+    for name in ("new_items_button", "next_link", "gallery"):
         jinja.globals[name] = _load_macro(jinja, f"web/{name}.html", name)
-    jinja.globals["no_poll_fields"] = _load_macro(jinja, "web/poll_fields.html", "poll_fields")()
+    poll_fields = _load_macro(jinja, "web/poll_fields.html", "poll_fields")
+    jinja.globals |= {"poll_fields": poll_fields, "no_poll_fields": poll_fields()}
     render_tool = _load_macro(jinja, "web/composer_fields.html", "pictures_tool")
     jinja.globals["empty_pictures_tool"] = render_tool()
     jinja.globals["name_problem"] = name_problem

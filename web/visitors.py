@@ -37,11 +37,11 @@ from notifications import operations as notifications
 from operations.json_types import Author, User
 from operations.responses import SessionResponse
 from web import interventions, page_languages
+from web.cookies import COOKIE_LIFETIME
 from web.models import Session
 
+# An unused session expires after this time, although its cookie lasts longer.
 SESSION_LIFETIME: timedelta = settings.SIMPLE_JWT["REFRESH_TOKEN_LIFETIME"]
-# This is the longest that browsers allow. An unused session expires after `SESSION_LIFETIME`.
-COOKIE_LIFETIME = timedelta(days=400)
 # How long a browser caches the redirect of `own_avatar_url`.
 AVATAR_CACHE_SECONDS = 300
 # See `web.recent_searches`.

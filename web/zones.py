@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy, pgettext
 
 from common.errors import Invalid
 from common.languages import memoize_by_language
-from web.visitors import COOKIE_LIFETIME
+from web.cookies import COOKIE_LIFETIME
 
 _COOKIE = "zone"
 _REGIONS = {

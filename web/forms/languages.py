@@ -11,7 +11,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop, pgettext
 
 from common.languages import memoize_by_language
-from web.visitors import COOKIE_LIFETIME, TWEET_LANGUAGE_COOKIE
+from web.cookies import COOKIE_LIFETIME
+from web.visitors import TWEET_LANGUAGE_COOKIE
 
 # Django's languages without their regional variants, plus major languages that Django lacks.
 _NAMES = {code: name for code, name in LANGUAGES if "-" not in code} | {

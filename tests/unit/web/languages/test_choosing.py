@@ -1,9 +1,13 @@
 """Which language a page has."""
 
+from pathlib import Path
+
 import pytest
 from django.test import Client
+from pytest_django import Settings
 
 from tests.support.languages import translate
+from web.page_languages import is_machine_translated
 
 pytestmark = pytest.mark.django_db
 
@@ -55,3 +59,18 @@ def test_the_page_for_an_unknown_url_is_translated(client: Client) -> None:
 
     assert response.status_code == 404
     assert translate(SKIP_LINK) in response.text
+
+
+@pytest.mark.parametrize(
+    ("comment", "is_marked"),
+    [("# machine-translated\n", True), ("# machine-translated\r\n", True), ("", False)],
+)
+def test_a_language_is_machine_translated_while_an_entry_has_the_comment(
+    tmp_path: Path, settings: Settings, comment: str, is_marked: bool
+) -> None:
+    settings.CATALOGUES_DIR = tmp_path
+    catalogue = tmp_path / "de" / "LC_MESSAGES" / "django.po"
+    catalogue.parent.mkdir(parents=True)
+    catalogue.write_text(f'msgid ""\nmsgstr ""\n\n{comment}msgid "Remove # machine-translated"\n')
+
+    assert is_machine_translated("de") == is_marked
