@@ -12,9 +12,9 @@ import pytest
 from babel.messages import Catalog
 from babel.messages.mofile import write_mo
 from pytest_django import Settings
-from selectolax.lexbor import LexborHTMLParser
 
 from deploy.translations import sources
+from tests.support.visitors import visible_text
 
 CODE = "ru"
 LANGUAGES = [(CODE, "Русский"), ("en", "English")]
@@ -26,7 +26,6 @@ _WORD = re.compile(
     r"%\(\w+\)[#\d.]*\w|%[%sd]|\{\w*\}|<(code|kbd)>.*?</\1>|<[^>]*>|&#?\w+;|\]\([^)]*\)|`[^`]*`"
     r"|(?P<word>[A-Za-z]+)"
 )
-_READ_ATTRIBUTES = ("alt", "aria-label", "label", "placeholder", "title")
 _NAMES = {"API", "RSS", "UTC"}
 
 
@@ -77,13 +76,6 @@ def find_latin_words(text: str, *, allowed: Iterable[str] = ()) -> set[str]:
     return set(re.findall(r"[A-Za-z]{2,}", text)) - _NAMES - set(allowed)
 
 
-def read_page(html: str | bytes) -> str:
-    """Returns all that a person or a screen reader can read on the page, except for code."""
-    page = LexborHTMLParser(html)
-    for element in page.css("script, style, code, kbd, [translate=no]"):
-        element.remove()
-    attributes = [
-        element.attributes.get(name) or "" for element in page.css("*") for name in _READ_ATTRIBUTES
-    ]
-    buttons = [element.attributes.get("value") or "" for element in page.css("input[type=submit]")]
-    return " ".join([page.root.text(separator=" "), *attributes, *buttons])
+def read_page(html: str) -> str:
+    """Returns the page's text, except for code and data, which no language translates."""
+    return " ".join(visible_text.read_page(html, skipped="code, kbd, meta, [translate=no]"))

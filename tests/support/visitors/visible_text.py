@@ -12,9 +12,12 @@ _TEMPLATE_CODE = re.compile(r"{{.*?}}|{%.*?%}", re.DOTALL)
 _STRING = re.compile(r"""//[^\n]*|"([^"\n]*)"|'([^'\n]*)'|`([^`]*)`""")
 
 
-def read_page(html: str) -> Iterator[str]:
+def read_page(html: str, *, skipped: str = "") -> Iterator[str]:
+    """Yields all that a person or a screen reader can read, except in the selector `skipped`."""
     tree = LexborHTMLParser(re.sub(r"(</?)template\b", r"\1div", html))
     tree.strip_tags(["script", "style"])
+    for element in tree.css(skipped) if skipped else ():
+        element.remove()
     for element in tree.css("*"):
         yield element.text(deep=False, separator=" ")
         yield from filter(None, map(element.attributes.get, _READ_ATTRIBUTES))

@@ -3,11 +3,10 @@
 import re
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
-from urllib.parse import unquote, urljoin
+from urllib.parse import unquote
 
 import pytest
 from django.test import Client
-from selectolax.lexbor import LexborHTMLParser
 
 from accounts.mail import texts
 from accounts.models import User
@@ -17,6 +16,7 @@ from tests.support.features.drafts import make_due, save, schedule
 from tests.support.features.messages import send
 from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
+from tests.support.visitors.crawling import crawl
 from tests.support.visitors.visible_text import read_page, read_python, read_script, read_template
 from tests.unit.web.conftest import Visit
 from tests.unit.web.test_access import ROUTES, fill
@@ -61,22 +61,6 @@ def test_no_mail_says_tweet(kind: str, mailoutbox: list) -> None:
     assert find_old_word([mail.subject, mail.body]) == []
 
 
-def crawl(browser: Client, paths: list[str]) -> Iterator[tuple[str, str]]:
-    """Yields the path and the HTML of these pages, and of one page of each kind that they link."""
-    seen_kinds = set()
-    while paths:
-        path = paths.pop(0)
-        kind = re.sub(r"\d+|\?.*", "", path)
-        if kind in seen_kinds or not path.startswith("/") or path == "/docs":
-            continue
-        seen_kinds.add(kind)
-        response = browser.get(path, headers={"Accept": "text/html"})
-        if response.get("Content-Type", "").startswith("text/html"):
-            yield path, response.text
-            links = LexborHTMLParser(response.text).css("a[href]")
-            paths += [urljoin(path, link.attributes["href"]) for link in links]
-
-
 def test_no_page_of_a_site_in_use_says_tweet(superuser: Client, bob: User, drain: Drain) -> None:
     create_group(alias("accounts"))
     founder = User.objects.get(username="founder")
@@ -95,8 +79,8 @@ def test_no_page_of_a_site_in_use_says_tweet(superuser: Client, bob: User, drain
     post_due_drafts()
     drain()
 
-    pages = dict(crawl(superuser, ["/admin/", "/nothing", "/home"]))
-    pages |= crawl(superuser, [fill(route, founder) for route in ROUTES])
+    pages = dict(crawl(superuser, ["/admin/", "/nothing", "/home"], skipped=("/docs",)))
+    pages |= crawl(superuser, [fill(route, founder) for route in ROUTES], skipped=("/docs",))
 
     assert {"/drafts", "/admin/tweets/tweet/", "/admin/moderation/case/"} <= pages.keys()
     assert {line: p for p, html in pages.items() for line in find_old_word(read_page(html))} == {}

@@ -1,10 +1,8 @@
 """The admin has no English word in another language, and what it stores stays English."""
 
 import re
-from collections.abc import Iterator
 from datetime import timedelta
 from typing import Any
-from urllib.parse import urljoin
 
 import pytest
 from django.contrib import admin
@@ -34,6 +32,7 @@ from tests.support.features.timelines import Person
 from tests.support.features.uploads import make_image, post_image
 from tests.support.fixture_types import Drain
 from tests.support.languages import CODE, find_latin_words, read_page, translate
+from tests.support.visitors.crawling import crawl
 from tests.unit.web.conftest import Visit
 from upkeep.health import Health, Problem
 from upkeep.symptoms import Symptom
@@ -63,21 +62,6 @@ def find_english(html: str) -> set[str]:
     return find_latin_words(
         COLOUR.sub("", read_page(page.html or "")), allowed=NAMES | DJANGOS_WORDS
     )
-
-
-def crawl(client: Client, *paths: str) -> Iterator[tuple[str, str]]:
-    """Yields these pages, and one of each kind of the admin's pages that they link."""
-    waiting_paths, seen_kinds = list(paths), set()
-    while waiting_paths:
-        path = waiting_paths.pop(0)
-        kind = re.sub(r"\d+|[?#].*", "", path)
-        if path.startswith("/admin/") and kind not in seen_kinds:
-            seen_kinds.add(kind)
-            response = client.get(path)
-            if response.get("Content-Type", "").startswith("text/html"):
-                yield path, response.text
-                links = LexborHTMLParser(response.text).css("a[href]")
-                waiting_paths += [urljoin(path, link.attributes["href"]) for link in links]
 
 
 def list_english(pages: dict[str, str]) -> dict[str, set[str]]:
@@ -141,7 +125,8 @@ def test_no_page_of_a_site_in_use_has_an_english_word(
     tasks = [f"{USERS}{bob.id}/{task.name}/" for task in TASKS]
     own_id = Person(founder).post(TEXT)
 
-    pages = dict(crawl(browser, "/admin/", case.url, f"/admin/notify/{own_id}/", *tasks))
+    paths = ["/admin/", case.url, f"/admin/notify/{own_id}/", *tasks]
+    pages = dict(crawl(browser, paths, within="/admin/"))
 
     lists = {f"/admin/{m._meta.app_label}/{m._meta.model_name}/" for m in admin.site._registry}
     assert lists <= pages.keys()
@@ -239,7 +224,7 @@ def test_the_pages_of_federation_have_no_english_word(browser: Client, drain: Dr
     packed = LexborHTMLParser(pages["preview"]).css_first("[name=packed]").attributes["value"]
     pages["imported"] = submit(browser, f"{rules}import/", packed=packed)
     drain()
-    pages |= crawl(browser, "/admin/")
+    pages |= crawl(browser, ["/admin/"], within="/admin/")
 
     assert {f"/admin/federation/host/named/{host}/", f"{rules}import/"} <= pages.keys()
     assert list_english(pages) == {}

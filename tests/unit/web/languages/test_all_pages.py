@@ -16,6 +16,7 @@ from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
 from tests.support.languages import find_latin_words, read_page
 from tests.support.rollback import rolled_back
+from tests.support.visitors.crawling import crawl
 from tests.unit.web.conftest import Visit
 from tests.unit.web.test_access import ROUTES, fill
 from tweets.services.scheduling import post_due_drafts
@@ -67,23 +68,6 @@ def use_site(alice: User, bob: User, carol: User, drain: Drain) -> None:
     drain()
 
 
-def crawl(browser: Client, paths: list[str]) -> Iterator[tuple[str, str]]:
-    """Yields the path and the HTML of these pages, and of one page of each kind that they link."""
-    seen_kinds = set()
-    while paths:
-        path = paths.pop(0)
-        kind = re.sub(r"\d+|=[^&]*|#.*", "", path)
-        if kind in seen_kinds or not path.startswith("/") or path.startswith(ENGLISH_PAGES):
-            continue
-        seen_kinds.add(kind)
-        response = browser.get(path, headers=HTML)
-        if response.status_code != 302 and response.get("Content-Language"):
-            yield path, response.text
-            page = LexborHTMLParser(response.text)
-            for name in ("href", "hx-get"):
-                paths += [urljoin(path, a.attributes[name]) for a in page.css(f"body [{name}]")]
-
-
 def submit_forms(browser: Client, pages: dict[str, str], text: str) -> Iterator[tuple[str, str]]:
     """Sends one form of each kind with this text in every field. Yields what the reader gets."""
     forms = {}
@@ -130,8 +114,8 @@ def test_no_page_or_refusal_has_a_latin_word(
 
     words, opened_paths = {}, set()
     for browser in (Client(), visit(alice)):
-        pages = dict(crawl(browser, ["/home", "/nothing", "/explore?q=猫"]))
-        pages |= crawl(browser, list(paths))
+        pages = dict(crawl(browser, ["/home", "/nothing", "/explore?q=猫"], skipped=ENGLISH_PAGES))
+        pages |= crawl(browser, paths, skipped=ENGLISH_PAGES)
         results = [*pages.items(), *submit_forms(browser, pages, "")]
         results += submit_forms(browser, pages, "猫" * 3000)
         for path, html in results:
