@@ -17,7 +17,7 @@ _VERBATIM_TAGS = {"code", "kbd", "script", "style"}
 _FUNCTIONS = {"_", "gettext", "ngettext", "pgettext", "npgettext"}
 # Most strings in expressions are keys, classes or paths. Prose has a capital or several words.
 _PROSE = re.compile(r"^\W*[A-Z][a-z]+(?![\w-])|[a-z]+ [a-z]+ [a-z]+")
-_CLASS_BLOCK = re.compile(r"{% block \w+_class %}.*?{% endblock %}")
+_CLASS_BLOCK = re.compile(r"{% block (\w+_|body)class %}.*?{% endblock %}")
 _VALUE = "\u2026"  # stands for the output of an expression
 
 Problem = tuple[int, str]  # the line and the words
@@ -48,7 +48,7 @@ def find_in_help(source: str) -> Iterator[Problem]:
 
 def find_in_admin_page(source: str) -> Iterator[Problem]:
     pieces, is_skipped = [], False
-    for token in Lexer(source).tokenize():
+    for token in Lexer(_CLASS_BLOCK.sub("", source)).tokenize():
         tag = token.contents.partition(" ")[0] if token.token_type is TokenType.BLOCK else ""
         if tag.removeprefix("end") in ("blocktranslate", "comment"):
             is_skipped = not tag.startswith("end")

@@ -62,6 +62,14 @@ def test_words_outside_a_translation_are_found_in_the_admin_and_the_help() -> No
     assert list(unmarked_words.find_in_help(help_page)) == [(3, "Vote.")]
 
 
+def test_a_block_of_classes_in_the_admin_has_no_words() -> None:
+    page = "{% block bodyclass %}cards{% endblock %}\n{% block title %}Cards{% endblock %}"
+
+    problems = unmarked_words.find_in_admin_page(page)
+
+    assert [text.strip() for _, text in problems] == ["Cards"]
+
+
 @pytest.mark.parametrize(
     ("translation", "num_problems"),
     [("Öffnen Sie *Einstellungen → Apps*.", 0), ("Öffnen Sie *Optionen → Apps*.", 1), ("", 0)],
