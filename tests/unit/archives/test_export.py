@@ -14,6 +14,7 @@ import pytest
 from django.core.files.storage import default_storage
 from django.utils import timezone
 from rest_framework.test import APIClient
+from selectolax.lexbor import LexborHTMLParser
 
 from accounts.models import User
 from accounts.selectors import own_data as of_accounts
@@ -122,6 +123,24 @@ def test_it_has_everything_as_text_and_nothing_of_others(
             assert normpath(join(dirname(name), link)) in archive.namelist()
     of_carol = export(sign_in(carol))
     assert [part.name for part in list_sections() if lines(of_carol, part.name)] == []
+
+
+def test_each_text_of_a_user_sets_its_own_direction(
+    owner: APIClient, alice: User, bob: User, carol: User, sign_in: SignIn
+) -> None:
+    """The first letter of an element decides its direction, so no label may precede the text."""
+    use_everything(owner, alice, bob, sign_in(bob))
+
+    archive = export(owner)
+
+    pages = [archive.read(name) for name in archive.namelist() if name.endswith(".html")]
+    elements = [element for page in pages for element in LexborHTMLParser(page).css("body *")]
+    texts = {
+        (element.text(), element.tag == "bdi" or element.attributes.get("dir") == "auto")
+        for element in elements
+        if MARKUP in element.text(deep=False)
+    }
+    assert texts == {(MARKUP, True)}
 
 
 def test_it_asks_for_every_part_that_a_service_has() -> None:
