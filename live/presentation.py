@@ -286,6 +286,8 @@ def _serialize_record(record: Record) -> bytes:
         return _dump(id=str(record.subject_id))
     if record.event in (HIDDEN, MUTED):
         return _dump(user_id=str(record.subject_id))
+    if record.event == RESET and record.subject_id == NOTHING_LOST:
+        return _dump(nothing_lost=True)
     return b"{}"
 
 

@@ -80,6 +80,39 @@ def test_a_follow_offers_new_tweets_only_if_it_brings_some(
         expect(page.get_by_role("button", name="new post")).to_be_visible(visible=has_tweets)
 
 
+@pytest.mark.long
+@pytest.mark.parametrize("path", ["/home", "/tags/bread"])
+def test_muting_a_word_offers_no_new_tweets(alice: Visitor, path: str) -> None:
+    page, tab = alice.page, alice.page.context.new_page()
+    with page.expect_websocket() as opened:
+        page.goto(path)
+    opened.value.wait_for_event("framereceived")
+    tab.goto("/settings/filters")
+    tab.get_by_label("Word, phrase").fill("zebra")
+
+    with page.expect_request_finished(lambda request: request.url.endswith(path)):
+        tab.get_by_role("button", name="Mute", exact=True).click()
+
+    expect(page.get_by_role("button", name="new post")).to_be_hidden()
+
+
+@pytest.mark.long
+def test_unmuting_a_word_offers_its_tweets(alice: Visitor, bob: Visitor) -> None:
+    tab = bob.page.context.new_page()
+    tab.goto("/settings/filters")
+    tab.get_by_label("Word, phrase").fill("old")
+    tab.get_by_role("button", name="Mute", exact=True).click()
+    unmute = tab.get_by_label("Unmute old")
+    expect(unmute).to_be_visible()
+    bob.page.reload()
+    expect(bob.tweet("An old one")).to_be_hidden()
+
+    unmute.click()
+
+    bob.page.get_by_role("button", name="New posts").click()
+    expect(bob.tweet("An old one")).to_be_visible()
+
+
 def test_counts_edits_and_deletions_show_without_moving_the_page(
     alice: Visitor, bob: Visitor
 ) -> None:

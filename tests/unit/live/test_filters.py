@@ -12,7 +12,8 @@ def test_muted_words_hide_and_fold_by_subscription(
     follower.mute_word("spoiler", contexts=["home"])
     follower.mute_word("rain", action="warn")
     drain()
-    assert client.next()["event"] == "reset"
+    reset = client.next()
+    assert (reset["event"], reset["data"]) == ("reset", {"nothing_lost": True})
 
     for content in ("spoiler", "spoiler #snow", "rain"):
         writer.post(content)

@@ -135,7 +135,8 @@ def test_clients_load_their_pages_when_redis_was_emptied(
     before = connected.next()["id"]
     claims.empty_redis(redis_client())
 
-    assert connected.next()["event"] == "reset"
+    reset = connected.next()
+    assert (reset["event"], reset["data"]) == ("reset", {})
     returned = Client(process, bob, resume=before)
     assert returned.next()["event"] == "reset"
     for client in (connected, returned):

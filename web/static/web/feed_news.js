@@ -1,5 +1,5 @@
-// Returns whether the home feed has tweets that the page lacks. Following a user sends a "reset" event,
-// but the follow may not add any tweets, or the page may have been loaded after the follow.
+// Returns whether the page's list has tweets that the page lacks. Following a user or muting a word sends a "reset"
+// event, but the change may not add any tweets, or the page may have been loaded after it.
 export async function hasNews() {
   const response = await fetch(document.querySelector(".fresh").getAttribute("hx-get"), { headers: { "HX-Request": "true" } });
   if (!response.ok) throw new Error(`no feed: ${response.status}`);

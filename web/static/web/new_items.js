@@ -68,10 +68,11 @@ export function onFollowRequest(user) {
   if (user.relation.requested_by) newItems.add("request", user.id);
 }
 
-export function onReset(to) {
+// After a loss of events, all pages get a reset at once, so they must not all ask for their lists.
+export function onReset(to, isNothingLost) {
   if (!isForTopics(to)) return;
   const offer = () => newItems.setOthers(true);
-  if (newItems.others || String(to) !== "home") return offer();
+  if (newItems.others || !isNothingLost || !newItems.isFor("tweet")) return offer();
   import("./feed_news.js").then(async ({ hasNews }) => (await hasNews()) && offer()).catch(offer);
 }
 

@@ -79,10 +79,10 @@ export const handlers = {
     showUnread(unread - messages);
     if (topic() === "notifications" && unread === messages) tellNewItems("onAllRead");
   },
-  reset(_, to) {
+  reset(data, to) {
     delete document.getElementById("unread").dataset.number; // until the response arrives
     if (to.includes("notifications")) countUnread();
-    tellNewItems("onReset", to);
+    tellNewItems("onReset", to, data.nothing_lost);
   },
 };
 
