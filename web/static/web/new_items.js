@@ -69,10 +69,12 @@ export function onFollowRequest(user) {
 }
 
 // After a loss of events, all pages get a reset at once, so they must not all ask for their lists.
+// A reset for Home alone follows a late post, which may belong far below the first page.
 export function onReset(to, isNothingLost) {
   if (!isForTopics(to)) return;
   const offer = () => newItems.setOthers(true);
-  if (newItems.others || !isNothingLost || !newItems.isFor("tweet")) return offer();
+  const mayAsk = isNothingLost ? newItems.isFor("tweet") : String(to) === "home";
+  if (newItems.others || !mayAsk) return offer();
   import("./feed_news.js").then(async ({ hasNews }) => (await hasNews()) && offer()).catch(offer);
 }
 
