@@ -105,13 +105,13 @@ def site() -> Iterator[Site]:
         mail_answers = [f"smtp://dora@127.0.0.1:{mail.port}", "a/b c", "a/b c", "tea@example.com"]
         admin_answers = ["dora", DORA["email"], DORA["password"], DORA["password"]]
 
-        server.inputs = ["localhost", "", "everyone", *mail_answers, *admin_answers]
+        server.inputs = ["localhost", "", "", "everyone", *mail_answers, *admin_answers]
         assert "EMAIL_URL: can't log in" in server.run(INIT, status=1)
         assert not [name for name in (".env", "var", "etc") if (server.home / name).exists()]
 
         mail.responses.clear()
-        server.inputs = ["https://localhost", "localhost", "Dora's tea", "everyone", *mail_answers]
-        server.inputs += ["admin", *admin_answers]
+        server.inputs = ["https://localhost", "localhost", "Dora's tea", "en", "everyone"]
+        server.inputs += [*mail_answers, "admin", *admin_answers]
         output = server.run_all(INSTALL[6:])
 
         authority = server.folder / ".local/share/caddy/pki/authorities/local/root.crt"

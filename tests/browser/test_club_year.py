@@ -40,7 +40,7 @@ class Club(NamedTuple):
 def club() -> Iterator[Club]:
     with one_server() as server:
         server.run_all(INSTALL[:6])
-        server.inputs = ["Riverside Rowing", PASSWORD, PASSWORD]
+        server.inputs = ["Riverside Rowing", "en", PASSWORD, PASSWORD]
         output = server.run_all([f"{INSTALL[6]} {FLAGS}", *INSTALL[7:]])
         [key] = re.findall(r"key: +(\w+)", output)
         yield Club(f"https://localhost:{server.https_port}", key)

@@ -29,6 +29,7 @@ from tests.support.servers.site_proxies import run_caddy
 
 _NEEDS_ROOT_PATTERN = re.compile(r"(apt|adduser|chown) |.*[ >]/etc|/etc/|systemctl reenable")
 _TIMEOUT_SECONDS = 300
+_CONTROL_D = b"\x04"
 
 
 def read_commands(section: str, page: str = "one-server.md") -> list[list[str]]:
@@ -41,7 +42,10 @@ def read_commands(section: str, page: str = "one-server.md") -> list[list[str]]:
 def run_at_terminal(
     words: list[str], folder: Path, environment: dict[str, str], inputs: list[str], status: int
 ) -> str:
-    """Types and removes one of `inputs` at each prompt. Returns the output."""
+    """Types and removes one of `inputs` at each prompt. Returns the output.
+
+    It ends the input at any further prompt, so that the command fails instead of waiting.
+    """
     terminal, other_end = pty.openpty()
     streams = dict.fromkeys(("stdin", "stdout", "stderr"), other_end)
     output = ""
@@ -54,8 +58,8 @@ def run_at_terminal(
                 if not (chunk := os.read(terminal, 65536)):
                     break
                 output += chunk.decode(errors="replace")
-                if output.endswith(": ") and inputs:
-                    os.write(terminal, f"{inputs.pop(0)}\n".encode())
+                if output.endswith(": "):
+                    os.write(terminal, f"{inputs.pop(0)}\n".encode() if inputs else _CONTROL_D)
             else:
                 process.kill()
     os.close(terminal)
