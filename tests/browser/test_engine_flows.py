@@ -10,13 +10,12 @@ from selenium.webdriver import Keys
 from tests.support.engines.members import Member, NewMember
 from tests.support.engines.tabs import Tab
 from tests.support.samples.form_files import stripes
-from tests.support.visitors.browsing import PASSWORD
+from tests.support.visitors.browsing import PASSWORD, TWEET
 
 pytestmark = pytest.mark.browser
 
 ADD_PICTURES = "Add pictures or a video"
 COMPOSER = ".composer"
-TWEET = "article.tweet"
 UPLOADS = "/compose/media"
 
 

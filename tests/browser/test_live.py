@@ -46,8 +46,9 @@ def load_home(visitor: Visitor, text: str) -> None:
 
 
 def top_of(element: Locator) -> float:
-    box = element.bounding_box()
-    assert box
+    """Waits for a box, because an element has none while a live update replaces it."""
+    while not (box := element.bounding_box()):
+        expect(element).to_be_visible()
     return box["y"]
 
 

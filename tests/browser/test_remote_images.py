@@ -48,6 +48,6 @@ def test_an_image_arrives_live_in_a_post_and_in_a_chat(address, emil, open_brows
     send(f"/@{emil.handle}")
     watch("post")
     send("/messages", to=[uri])
-    page.get_by_text("Ahoy").click(force=True)
+    page.locator(".chat-row", has_text="Ahoy").click()
     watch("chat")
     examine(alice, shots / "remote-image-chat")

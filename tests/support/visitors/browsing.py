@@ -9,6 +9,8 @@ from playwright.sync_api import Locator, Page, expect
 from accounts.auth import demo_password
 
 PASSWORD = "pass1234"
+# Below a short feed, Home shows the site's newest tweets. Other tests may have used the same words.
+TWEET = "article.tweet:not(#others *)"
 
 
 @dataclass
@@ -67,16 +69,16 @@ class Visitor:
             self.page.goto("/home")
         self.page.get_by_label("What is happening?").fill(text)
         self.page.get_by_role("button", name="Post", exact=True).click()
-        # Match the author too, because an empty home page shows the tweets of other tests, which
+        # Match the author too, because the tab Everybody shows the tweets of other tests, which
         # may have the same words.
         name = self.page.locator("body").get_attribute("data-visitor")
         own_name = self.page.locator(f':scope > header .name[href="/@{name}"]')
-        tweet = self.page.locator("article.tweet", has_text=text, has=own_name).first
+        tweet = self.page.locator(TWEET, has_text=text, has=own_name).first
         expect(tweet).to_be_visible()
         return tweet
 
     def tweet(self, text: str) -> Locator:
-        return self.page.locator("article.tweet", has_text=text).first
+        return self.page.locator(TWEET, has_text=text).first
 
 
 # The type of the fixture `open_browser`.
