@@ -14,6 +14,11 @@ from tests.support.visitors.browsing import OpenBrowser, Visitor
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
+HAS_NEWS = """async () => {
+  const entry = performance.getEntriesByType("resource").find(it => it.name.includes("feed_news"));
+  return (await import(entry.name)).hasNews();
+}"""
+
 
 @pytest.fixture
 def alice(open_browser: OpenBrowser) -> Visitor:
@@ -82,9 +87,14 @@ def test_a_follow_offers_new_tweets_only_if_it_brings_some(
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("path", ["/home", "/tags/bread"])
+@pytest.mark.parametrize("path", ["/home", "/tags/{tag}"])
 def test_muting_a_word_offers_no_new_tweets(alice: Visitor, path: str) -> None:
+    """The list has a second page, whose first tweet moves up."""
     page, tab = alice.page, alice.page.context.new_page()
+    path = path.format(tag=alice.username)
+    for text in [*(f"Loaf {number}" for number in range(21)), "A zebra"]:
+        page.request.post("/compose", form={"content": f"{text} #{alice.username}"})
+    wait_until(lambda: "A zebra" in page.request.get(path).text(), 30.0)
     with page.expect_websocket() as opened:
         page.goto(path)
     opened.value.wait_for_event("framereceived")
@@ -94,6 +104,7 @@ def test_muting_a_word_offers_no_new_tweets(alice: Visitor, path: str) -> None:
     with page.expect_request_finished(lambda request: request.url.endswith(path)):
         tab.get_by_role("button", name="Mute", exact=True).click()
 
+    assert not page.evaluate(HAS_NEWS)  # the page's own check may not have ended yet
     expect(page.get_by_role("button", name="new post")).to_be_hidden()
 
 

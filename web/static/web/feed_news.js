@@ -5,5 +5,8 @@ export async function hasNews() {
   if (!response.ok) throw new Error(`no feed: ${response.status}`);
   const feed = new DOMParser().parseFromString(await response.text(), "text/html");
   const isNew = ({ dataset }) => !document.querySelector(`#feed .tweet[data-id="${dataset.id}"]`);
-  return [...feed.querySelectorAll(".tweet[data-id]")].some(isNew);
+  const tweets = [...feed.querySelectorAll(".tweet[data-id]")];
+  // Older tweets move up when others are hidden. They are no news if the page can load them at its end.
+  const lastKnown = document.querySelector("#feed > .next") ? tweets.map(isNew).lastIndexOf(false) : -1;
+  return (lastKnown < 0 ? tweets : tweets.slice(0, lastKnown)).some(isNew);
 }
