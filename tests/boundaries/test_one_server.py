@@ -214,7 +214,7 @@ def test_doctor_refuses_a_wrong_value_while_the_site_still_runs(site: Site) -> N
 def test_init_refuses_the_database_of_another_site(site: Site, tmp_path: Path) -> None:
     flags = "--domain localhost --site-name x --email-url none --admin-username eve"
     elsewhere = f"env ENV_FILE={tmp_path}/.env DATA_DIR={tmp_path}/var"
-    site.server.inputs = ["", "eve@example.com", "password", "password"]
+    site.server.inputs = ["", "", "eve@example.com", "password", "password"]
 
     output = site.server.run(f"{elsewhere} .venv/bin/python manage.py init {flags}", status=1)
 

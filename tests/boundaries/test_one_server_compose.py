@@ -131,7 +131,8 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     repository = tmp_path_factory.mktemp("repository")
     publish_working_tree(repository)
     with compose_host(repository) as host, MailServer().running() as mail:
-        host.inputs += ["localhost", SITE_NAME, "everyone", f"smtp://dora@127.0.0.1:{mail.port}"]
+        host.inputs += ["localhost", SITE_NAME, "en", "everyone"]
+        host.inputs += [f"smtp://dora@127.0.0.1:{mail.port}"]
         host.inputs += [MAIL_PASSWORD, MAIL_PASSWORD, "tea@example.com"]
         host.inputs += ["dora", DORA["email"], DORA["password"], DORA["password"]]
         output = host.run_all(INSTALL)
