@@ -88,12 +88,12 @@ def test_a_follow_offers_new_tweets_only_if_it_brings_some(
 
 @pytest.mark.long
 @pytest.mark.parametrize("path", ["/home", "/tags/{tag}"])
-def test_muting_a_word_offers_no_new_tweets(alice: Visitor, path: str) -> None:
+def test_muting_a_word_offers_no_new_tweets(alice: Visitor, bob: Visitor, path: str) -> None:
     """The list has a second page, whose first tweet moves up."""
-    page, tab = alice.page, alice.page.context.new_page()
+    page, tab = bob.page, bob.page.context.new_page()
     path = path.format(tag=alice.username)
     for text in [*(f"Loaf {number}" for number in range(21)), "A zebra"]:
-        page.request.post("/compose", form={"content": f"{text} #{alice.username}"})
+        alice.page.request.post("/compose", form={"content": f"{text} #{alice.username}"})
     wait_until(lambda: "A zebra" in page.request.get(path).text(), 30.0)
     with page.expect_websocket() as opened:
         page.goto(path)
