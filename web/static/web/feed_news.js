@@ -5,8 +5,8 @@ export async function hasNews() {
   if (!response.ok) throw new Error(`no feed: ${response.status}`);
   const feed = new DOMParser().parseFromString(await response.text(), "text/html");
   const isNew = ({ dataset }) => !document.querySelector(`#feed .tweet[data-id="${dataset.id}"]`);
-  const tweets = [...feed.querySelectorAll(".tweet[data-id]")];
+  const areNew = [...feed.querySelectorAll(".tweet[data-id]")].map(isNew);
   // Older tweets move up when others are hidden. They are no news if the page can load them at its end.
-  const lastKnown = document.querySelector("#feed > .next") ? tweets.map(isNew).lastIndexOf(false) : -1;
-  return (lastKnown < 0 ? tweets : tweets.slice(0, lastKnown)).some(isNew);
+  const lastKnown = document.querySelector("#feed > .next") ? areNew.lastIndexOf(false) : -1;
+  return (lastKnown < 0 ? areNew : areNew.slice(0, lastKnown)).includes(true);
 }
