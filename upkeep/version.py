@@ -5,7 +5,7 @@ derive them from. The wheel takes its version from this file. docs/releasing.md 
 change.
 """
 
-VERSION = "0.7.0"
+VERSION = "0.8.0.dev0"
 # The first change to the stored data after a release raises this number.
 DATA_FORMAT = 7
 

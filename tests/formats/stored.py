@@ -27,10 +27,11 @@ RELEASES = {
     "0.4": Release("e7013a62", 4),
     "0.5.0": Release("e3b9fbb3", 5),
     "0.6.0": Release("25616f37", 6),
+    "0.7.0": Release("aeb40b4d", 7),
 }
 # The last release has this many migrations. The number reveals a new one even before that
 # release's archives exist.
-NUM_RELEASED_MIGRATIONS = 138
+NUM_RELEASED_MIGRATIONS = 158
 # The scripts in `test_side_by_side*.py` are written for this version's code.
 SIDE_BY_SIDE_VERSION = "0.6.0"
 

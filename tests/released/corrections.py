@@ -10,12 +10,7 @@ so the next release empties these tables.
 
 CORRECTIONS: dict[str, dict[str, str]] = {
     "http": {},
-    "mastodon": {
-        "Poll in responses > expires_at: type was string, is null or string": (
-            "Mastodon documents null, and apps read it. Only a remote poll without an end has it, "
-            "which was text and no poll before."
-        ),
-    },
+    "mastodon": {},
     "grpc": {},
     "commands": {},
     "variables": {},

@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make 25616f37`. Do not edit.
+# Written by `python -m tests.released.make aeb40b4d`. Do not edit.
 make audit-deps:
   PYTHON: {}
 make bench:
@@ -32,6 +32,8 @@ make check-names:
 make check-protos:
   PYTHON: {}
 make check-secrets:
+  PYTHON: {}
+make check-translations:
   PYTHON: {}
 make check-types:
   PYTHON: {}
@@ -94,6 +96,9 @@ make test-clients:
 make test-system:
   COVERAGE: {}
   FULL: {}
+  PYTHON: {}
+make translations:
+  ADD: {}
   PYTHON: {}
 manage.py adopt:
   --force: {values: 0 to 0}
@@ -202,6 +207,7 @@ manage.py init:
   --email-from: {values: 1 to 1}
   --email-url: {values: 1 to 1}
   --federation: {values: 1 to 1}
+  --languages: {values: 1 to 1}
   --members-only: {values: 0 to 0}
   --no-members-only: {values: 0 to 0}
   --port:

@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make 25616f37`. Do not edit.
+# Written by `python -m tests.released.make aeb40b4d`. Do not edit.
 accounts.Reads.count_follow_requests: operation
 accounts.Reads.count_totals: operation
 accounts.Reads.count_waiting: operation
@@ -26,6 +26,7 @@ accounts.Reads.list_announcements: operation
 accounts.Reads.list_apps: operation
 accounts.Reads.list_blocks: operation
 accounts.Reads.list_directory: operation
+accounts.Reads.list_directory_by_name: temporary operation
 accounts.Reads.list_directory_in_order: operation
 accounts.Reads.list_domain_blocks: operation
 accounts.Reads.list_featured_tags: operation
@@ -48,6 +49,7 @@ accounts.Reads.open_app_session: operation
 accounts.Reads.read_app_request: operation
 accounts.Reads.read_new_identity: operation
 accounts.Reads.read_pending_login: operation
+accounts.Reads.read_reclaim_link: temporary operation
 accounts.Reads.read_reset_link: operation
 accounts.Reads.read_sso_intent: operation
 accounts.Reads.search_people: operation
@@ -101,6 +103,7 @@ accounts.Writes.log_out: operation
 accounts.Writes.mark_announcement_read: operation
 accounts.Writes.move_away: operation
 accounts.Writes.mute: operation
+accounts.Writes.reclaim_account: temporary operation
 accounts.Writes.refresh_session: operation
 accounts.Writes.refuse_request: operation
 accounts.Writes.register: operation
@@ -137,16 +140,19 @@ accounts.Writes.update_preferences: operation
 accounts.Writes.update_profile: operation
 accounts.Writes.update_profile_with_federates: operation
 accounts.Writes.update_profile_with_hides_follows: operation
+accounts.Writes.update_profile_with_hides_from_search: temporary operation
 accounts.Writes.update_profile_with_quote_policy: operation
 accounts.Writes.update_profile_with_reply_policy: operation
 accounts.Writes.write_note: operation
 archives.Reads.get_job: operation
 archives.Reads.list_jobs: operation
 archives.Reads.list_problems: operation
+archives.Writes.find_mailed_export: temporary operation
 archives.Writes.remove_job: operation
 archives.Writes.start_export: operation
 archives.Writes.start_import: operation
 archives.Writes.start_import_with_deleted_tweets: operation
+archives.Writes.start_mailed_export: temporary operation
 federation.Reads.get_lookup: operation
 federation.Reads.poll_fill: operation
 federation.Reads.poll_lookup: operation
@@ -189,6 +195,7 @@ federation_service.RemoteActorStruct.uri: string = 2
 federation_service.proto: package federation_service
 feed.Reads.read_everybody: operation
 feed.Reads.read_feed: operation
+feed.Reads.read_for_app: temporary operation
 feed.Reads.read_list_feed: operation
 media.Reads.get_media: operation
 media.Reads.get_use: operation
@@ -263,6 +270,8 @@ media_service.UploadRemoteAvatarReq: message
 media_service.UploadRemoteAvatarReq.image: bytes = 2
 media_service.UploadRemoteAvatarReq.owner_id: string = 1
 media_service.UploadRemoteImageReq: message
+media_service.UploadRemoteImageReq.focus_x: double = 5
+media_service.UploadRemoteImageReq.focus_y: double = 6
 media_service.UploadRemoteImageReq.image: bytes = 3
 media_service.UploadRemoteImageReq.key: uint64 = 2
 media_service.UploadRemoteImageReq.may_be_animated: bool = 4
@@ -778,6 +787,7 @@ tweet_service.RemotePostStruct.published_ms: int64 = 6
 tweet_service.RemotePostStruct.quote_policy: string = 48
 tweet_service.RemotePostStruct.quote_url: string = 45
 tweet_service.RemotePostStruct.quoted_id: uint64 = 46
+tweet_service.RemotePostStruct.requested_id: uint64 = 55
 tweet_service.RemotePostStruct.restates_policy: bool = 49
 tweet_service.RemotePostStruct.sensitive: bool = 14
 tweet_service.RemotePostStruct.text: string = 4
@@ -867,6 +877,7 @@ tweet_service.TweetStruct.entry_id: string = 10
 tweet_service.TweetStruct.id: string = 1
 tweet_service.TweetStruct.imported: bool = 75
 tweet_service.TweetStruct.is_preview_removed: bool = 84
+tweet_service.TweetStruct.is_quote_requested: bool = 95
 tweet_service.TweetStruct.language: string = 24
 tweet_service.TweetStruct.liked: optional bool = 12
 tweet_service.TweetStruct.link_preview: string = 83
@@ -908,6 +919,7 @@ tweet_service.proto: package tweet_service
 tweets.Reads.count_tag_uses: operation
 tweets.Reads.count_unread_conversations: operation
 tweets.Reads.find_conversation: operation
+tweets.Reads.find_remote_votes: temporary operation
 tweets.Reads.get_auto_deletion: operation
 tweets.Reads.get_context: operation
 tweets.Reads.get_conversation: operation
@@ -915,6 +927,7 @@ tweets.Reads.get_deletion_start: operation
 tweets.Reads.get_draft: operation
 tweets.Reads.get_history: operation
 tweets.Reads.get_preview_choice: operation
+tweets.Reads.get_tag_histories: temporary operation
 tweets.Reads.get_thread: operation
 tweets.Reads.list_beyond_feed: operation
 tweets.Reads.list_bookmarks: operation
@@ -1089,6 +1102,13 @@ user_service.GetLocalProfilesReq: message
 user_service.GetLocalProfilesReq.user_ids: repeated string = 1
 user_service.GetLocalProfilesRes: message
 user_service.GetLocalProfilesRes.profiles: repeated user_service.LocalProfileStruct = 1
+user_service.GetPageLanguagesReq: message
+user_service.GetPageLanguagesReq.user_ids: repeated string = 1
+user_service.GetPageLanguagesRes: message
+user_service.GetPageLanguagesRes.LanguagesEntry: message
+user_service.GetPageLanguagesRes.LanguagesEntry.key: string = 1
+user_service.GetPageLanguagesRes.LanguagesEntry.value: string = 2
+user_service.GetPageLanguagesRes.languages: repeated user_service.GetPageLanguagesRes.LanguagesEntry = 1
 user_service.GetRelationsReq: message
 user_service.GetRelationsReq.user_ids: repeated string = 2
 user_service.GetRelationsReq.viewer_id: string = 1
@@ -1232,6 +1252,7 @@ user_service.RemoveFollowsRes: message
 user_service.RemoveFollowsRes.found: bool = 1
 user_service.RestrictReq: message
 user_service.RestrictReq.action_id: string = 1
+user_service.RestrictReq.by_moderator: bool = 5
 user_service.RestrictReq.is_lifted: bool = 4
 user_service.RestrictReq.kind: string = 3
 user_service.RestrictReq.user_id: string = 2
@@ -1284,6 +1305,7 @@ user_service.User.GetFollowing: user_service.GetFollowersReq -> user_service.Get
 user_service.User.GetListMemberIds: user_service.GetListMemberIdsReq -> user_service.GetListMemberIdsRes
 user_service.User.GetLocalProfiles: user_service.GetLocalProfilesReq -> user_service.GetLocalProfilesRes
 user_service.User.GetOwnData: own_data.OwnDataReq -> own_data.OwnDataRes
+user_service.User.GetPageLanguages: user_service.GetPageLanguagesReq -> user_service.GetPageLanguagesRes
 user_service.User.GetRelations: user_service.GetRelationsReq -> user_service.GetRelationsRes
 user_service.User.GetSiteName: user_service.GetSiteNameReq -> user_service.GetSiteNameRes
 user_service.User.GetStandings: user_service.GetStandingsReq -> user_service.GetStandingsRes
@@ -1314,6 +1336,7 @@ user_service.UserStruct.display_name: string = 3
 user_service.UserStruct.fields: repeated user_service.ProfileFieldStruct = 13
 user_service.UserStruct.header: string = 15
 user_service.UserStruct.hides_follows: bool = 16
+user_service.UserStruct.hides_from_search: bool = 24
 user_service.UserStruct.id: string = 1
 user_service.UserStruct.last_tweeted_on: string = 17
 user_service.UserStruct.left_at_ms: int64 = 22

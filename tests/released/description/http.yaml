@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make 25616f37`. Do not edit.
+# Written by `python -m tests.released.make aeb40b4d`. Do not edit.
 authentication:
   token: {bearerFormat: JWT, scheme: bearer, type: http}
 operations:
@@ -2452,6 +2452,7 @@ schemas:
         minLength: 1
         type: [string, 'null']
       display_name: {minLength: 1, type: string}
+      hides_from_search: {type: boolean}
       id: {minLength: 1, type: string}
       limited: {type: boolean}
       locked: {type: boolean}
@@ -2782,7 +2783,7 @@ schemas:
         maxItems: 4
         minItems: 1
         type: array
-      duration: {maximum: 315360000, minimum: 0, type: integer}
+      duration: {maximum: 2147483647, minimum: 0, type: integer}
       phrase: {maxLength: 100, minLength: 1, type: string}
       whole_word: {type: boolean}
     required: [phrase]
@@ -2929,6 +2930,13 @@ schemas:
   ImportBodyKindEnum:
     enum: [follows, blocks, mutes, bookmarks, tweets, lists, domains]
     type: string
+  Intervention:
+    properties:
+      kind: {minLength: 1, type: string}
+      made_at: {format: date-time, type: string}
+      maker: {minLength: 1, type: string}
+    required: [kind, made_at, maker]
+    type: object
   Job:
     properties:
       content:
@@ -3340,7 +3348,7 @@ schemas:
         maxItems: 4
         minItems: 1
         type: array
-      duration: {maximum: 315360000, minimum: 0, type: integer}
+      duration: {maximum: 2147483647, minimum: 0, type: integer}
       phrase: {maxLength: 100, minLength: 1, type: string}
       whole_word: {type: boolean}
     type: object
@@ -3412,6 +3420,7 @@ schemas:
         type: array
       header_id: {type: string}
       hides_follows: {type: boolean}
+      hides_from_search: {type: boolean}
       location: {maxLength: 30, type: string}
       locked: {type: boolean}
       messages_from:
@@ -3448,6 +3457,7 @@ schemas:
         items: {type: integer}
         type: array
       ended: {type: boolean}
+      endless: {type: boolean}
       expires_at: {format: date-time, type: string}
       hide_totals: {type: boolean}
       multiple: {type: boolean}
@@ -4046,6 +4056,9 @@ schemas:
     type: object
   SessionAnswer:
     properties:
+      interventions:
+        items: {$ref: Intervention}
+        type: array
       password_links:
         items: {$ref: PasswordLink}
         type: array
@@ -4411,6 +4424,7 @@ schemas:
         minLength: 1
         type: [string, 'null']
       hides_follows: {type: boolean}
+      hides_from_search: {type: boolean}
       id: {minLength: 1, type: string}
       last_tweeted_on:
         format: date
@@ -4434,7 +4448,8 @@ schemas:
       url: {minLength: 1, type: string}
       username: {minLength: 1, type: string}
       website: {type: string}
-    required: [avatar_url, bio, bot, created_at, display_name, fields, header_url, hides_follows, id, last_tweeted_on, location, locked, num_followers, num_following, num_tweets, username, website]
+    required: [avatar_url, bio, bot, created_at, display_name, fields, header_url, hides_follows, hides_from_search, id, last_tweeted_on, location, locked, num_followers, num_following, num_tweets, username,
+      website]
     type: object
   UserAnswer:
     properties:
@@ -4540,6 +4555,7 @@ schemas:
         minLength: 1
         type: [string, 'null']
       hides_follows: {type: boolean}
+      hides_from_search: {type: boolean}
       id: {minLength: 1, type: string}
       last_tweeted_on:
         format: date
@@ -4563,7 +4579,8 @@ schemas:
       url: {minLength: 1, type: string}
       username: {minLength: 1, type: string}
       website: {type: string}
-    required: [avatar_url, bio, bot, choices, created_at, display_name, fields, header_url, hides_follows, id, last_tweeted_on, location, locked, num_followers, num_following, num_tweets, username, website]
+    required: [avatar_url, bio, bot, choices, created_at, display_name, fields, header_url, hides_follows, hides_from_search, id, last_tweeted_on, location, locked, num_followers, num_following, num_tweets,
+      username, website]
     type: object
   VotersAnswer:
     properties:

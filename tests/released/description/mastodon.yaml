@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make 25616f37`. Do not edit.
+# Written by `python -m tests.released.make aeb40b4d`. Do not edit.
 operations:
   DELETE /api/v1/announcements/{id}/reactions/{name}:
     authentication: ['write:favourites']
@@ -647,6 +647,7 @@ operations:
       properties:
         account_id: {type: integer}
         exclude_types: {type: array}
+        include_filtered: {type: boolean}
         limit: {type: integer}
         types: {type: array}
     responses:
@@ -1082,6 +1083,7 @@ operations:
         account_id: {type: integer}
         exclude_types: {type: array}
         grouped_types: {type: array}
+        include_filtered: {type: boolean}
         limit: {type: integer}
         types: {type: array}
     responses:
@@ -1215,6 +1217,8 @@ operations:
     authentication: ['write:notifications']
     parameters:
       properties:
+        for_Limited_accounts:
+          enum: [accept, drop, filter]
         for_bots:
           enum: [accept, drop, filter]
         for_limited_accounts:
@@ -1834,6 +1838,8 @@ operations:
     authentication: ['write:notifications']
     parameters:
       properties:
+        for_Limited_accounts:
+          enum: [accept, drop, filter]
         for_bots:
           enum: [accept, drop, filter]
         for_limited_accounts:
@@ -2537,7 +2543,10 @@ schemas:
         items: {type: 'null'}
         type: array
       expired: {type: boolean}
-      expires_at: {type: string}
+      expires_at:
+        anyOf:
+        - {type: string}
+        - {type: 'null'}
       id: {type: string}
       multiple: {type: boolean}
       options:

@@ -1,4 +1,4 @@
-# Written by `python -m tests.released.make 25616f37`. Do not edit.
+# Written by `python -m tests.released.make aeb40b4d`. Do not edit.
 compose:
   ALLOWED_HOSTS: {}
   ELASTIC_PASSWORD: {required: true}
@@ -37,6 +37,8 @@ settings:
   APP_RATE: {}
   ARCHIVES_DATABASE_URL: {}
   BACKUP_DIR: {}
+  BROADCAST_GAP_SECONDS:
+    accepts: ['-1', '0', '1', '3600', '65535', '1000000', '9223372036854775807']
   CONFIRM_ACCOUNT_RATE: {}
   CONFIRM_RATE: {}
   CORS_ALLOWED_ORIGINS: {}
@@ -185,6 +187,7 @@ settings:
     accepts: []
   SINGLE_PROCESS:
     accepts: ['0', '1', 'true', 'false', 'on', 'off']
+  SITE_LANGUAGES: {}
   SITE_NAME: {}
   SITE_URL: {}
   TLS_CA_FILE: {}
