@@ -6,7 +6,7 @@ import warnings
 from grpc_services.generated import notification_service_pb2 as grpc__services_dot_generated_dot_notification__service__pb2
 from grpc_services.generated import own_data_pb2 as grpc__services_dot_generated_dot_own__data__pb2
 
-GRPC_GENERATED_VERSION = '1.85.1'
+GRPC_GENERATED_VERSION = '1.86.1'
 GRPC_VERSION = grpc.__version__
 _version_not_supported = False
 
