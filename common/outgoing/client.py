@@ -19,7 +19,7 @@ from fnmatch import fnmatchcase
 from functools import lru_cache
 from io import BytesIO
 from pathlib import Path
-from typing import IO, Any, NamedTuple, TypeVar
+from typing import IO, Any, NamedTuple
 
 import aiohttp
 import orjson
@@ -28,10 +28,9 @@ from aiohttp.http import HttpProcessingError
 from django.utils.http import parse_http_date_safe
 from yarl import URL
 
+from common import tls
 from common.outgoing import public_addresses
 from common.outgoing.urls import join_urls, parse_url
-
-T = TypeVar("T")
 
 TIMEOUT_SECONDS = 10.0  # covers the whole request and response
 MAX_REDIRECTS = 5
@@ -236,18 +235,18 @@ class Client:
             raise _Denied("the address is not public")
         return socket.socket(family, kind, protocol)
 
-    def _submit(self, exchanges: Sequence[Coroutine[Any, Any, T]]) -> list[Future[T]]:
+    def _submit[T](self, exchanges: Sequence[Coroutine[Any, Any, T]]) -> list[Future[T]]:
         """Schedules the exchanges, and wakes the thread only once for all of them."""
         futures: list[Future[T]] = [Future() for _ in exchanges]
 
         async def run_all() -> None:
-            await asyncio.gather(*map(self._resolve_future, futures, exchanges))
+            await asyncio.gather(*map(self._resolve_future, futures, exchanges, strict=True))
 
         if exchanges:
             asyncio.run_coroutine_threadsafe(run_all(), self._loop)
         return futures
 
-    async def _resolve_future(self, future: Future[T], exchange: Coroutine[Any, Any, T]) -> None:
+    async def _resolve_future[T](self, future: Future[T], exchange: Coroutine[Any, Any, T]) -> None:
         try:
             future.set_result(await self._run_with_timeout(exchange))
         except (Refused, Failed) as error:
@@ -256,7 +255,7 @@ class Client:
         except Exception as error:
             future.set_exception(error)
 
-    async def _run_with_timeout(self, exchange: Coroutine[Any, Any, T]) -> T:
+    async def _run_with_timeout[T](self, exchange: Coroutine[Any, Any, T]) -> T:
         """Awaits the exchange, and translates its errors to `Refused` or `Failed`."""
         try:
             async with asyncio.timeout(self._seconds):
@@ -389,7 +388,4 @@ def _check_url(url: URL) -> URL:
 @lru_cache(2)
 def _get_tls_context(paths: ssl.DefaultVerifyPaths, ca_file: str | None) -> ssl.SSLContext:
     """Returns a context memoized by OpenSSL's paths, because loading certificates takes 40 ms."""
-    context = ssl.create_default_context()
-    if ca_file:
-        context.load_verify_locations(ca_file)
-    return context
+    return tls.make_context(ca_file)

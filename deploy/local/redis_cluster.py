@@ -3,10 +3,9 @@
 `redis-cli --cluster` creates and changes it, following docs/operations/redis-cluster.md.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
+import ssl
 import subprocess
 import tempfile
 from collections.abc import Sequence
@@ -58,6 +57,7 @@ class Security:
             password=self.password or None,
             ssl=bool(self.certificate),
             ssl_ca_certs=self.authority or None,
+            ssl_exclude_verify_flags=[ssl.VERIFY_X509_STRICT],  # as the site's clients do
             decode_responses=True,
             socket_timeout=5,
         )

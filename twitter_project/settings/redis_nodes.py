@@ -25,7 +25,7 @@ def read_nodes(name: str, url: str, authority: str | None) -> list[str]:
     nodes = _split(url) if is_cluster(url) else [url]
     for node in nodes:
         _check(name, node, is_cluster=is_cluster(url))
-    return [tls.with_authority(name, node, authority) for node in nodes]
+    return [tls.accept_private_redis(tls.with_authority(name, node, authority)) for node in nodes]
 
 
 def _split(url: str) -> list[str]:
@@ -56,7 +56,7 @@ def _check(name: str, url: str, *, is_cluster: bool) -> None:
     try:
         pool = ConnectionPool.from_url(url)
         pool.make_connection()  # does not connect
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         raise ImproperlyConfigured(
             f"{name}: has an option after `?` that redis-py does not know"
         ) from None

@@ -15,7 +15,11 @@ if ELASTICSEARCH_URL:
     if _parts.port is None:
         raise ImproperlyConfigured("ELASTICSEARCH_URL: must name a port, as in http://host:9200")
 # Elasticsearch's client takes the CA file as an option, not from the URL.
-ELASTICSEARCH_TLS: dict[str, Any] = {"ca_certs": TLS_CA_FILE} if TLS_CA_FILE else {}
+ELASTICSEARCH_TLS: dict[str, Any] = {}
+if ELASTICSEARCH_URL and TLS_CA_FILE:
+    from .elasticsearch_node import PrivateNode  # imported late, because the client loads slowly
+
+    ELASTICSEARCH_TLS = {"ca_certs": TLS_CA_FILE, "node_class": PrivateNode}
 ELASTICSEARCH_INDEX: str = env.str("ELASTICSEARCH_INDEX", "tweets")
 ELASTICSEARCH_SHARDS: int = env.int("ELASTICSEARCH_SHARDS", 1, validate=validate.Range(1, 1024))
 SEARCH_INDEX: dict[str, Any] = (

@@ -44,6 +44,18 @@ def with_authority(name: str, url: str, file: str | None) -> str:
     if file is None:
         return url
     value = file if parameter == "ssl_ca_certs" else repr({"cafile": file})
+    return _with_parameter(url, parameter, value)
+
+
+def accept_private_redis(url: str) -> str:
+    """Applies `common.tls.accept_private_authorities` to a `rediss://` URL."""
+    if urlsplit(url).scheme != "rediss" or "_verify_flags=" in url:
+        return url
+    return _with_parameter(url, "ssl_exclude_verify_flags", "VERIFY_X509_STRICT")
+
+
+def _with_parameter(url: str, parameter: str, value: str) -> str:
+    parts = urlsplit(url)
     query = "&".join(filter(None, [parts.query, urlencode({parameter: value})]))
     return urlunsplit(parts._replace(query=query))
 
@@ -52,5 +64,5 @@ def _cafile(name: str, options: str) -> object:
     try:
         parsed_options = literal_eval(options)
         return parsed_options.get("cafile") or parsed_options.get("ca_certs")
-    except (ValueError, SyntaxError, AttributeError):
+    except ValueError, SyntaxError, AttributeError:
         raise ImproperlyConfigured(f"{name}: ssl_options must be a dict in Python syntax") from None

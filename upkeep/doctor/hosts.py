@@ -19,6 +19,7 @@ from django.db import connections
 from elasticsearch import Elasticsearch
 
 from common.redis.cluster_state import ClusterState, Node
+from common.tls import accept_private_authorities
 from messaging.backends.rabbitmq.members import FetchJson, find_lagging_queues, list_quorum_queues
 from messaging.broker import list_queues
 from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding, parse_version
@@ -174,6 +175,7 @@ def _fetch_management_json(parameters: Any, path: str) -> Any:
     request = Request(url)  # noqa: S310 the settings allow only http and https
     request.add_unredirected_header("Authorization", f"Basic {b64encode(login.encode()).decode()}")
     tls = ssl.create_default_context(cafile=settings.TLS_CA_FILE or None)
+    accept_private_authorities(tls)
     with closing(urlopen(request, timeout=TIMEOUT_SECONDS, context=tls)) as response:  # noqa: S310
         return json.load(response)
 

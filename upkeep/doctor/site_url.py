@@ -17,6 +17,7 @@ from urllib.request import HTTPSHandler, ProxyHandler, build_opener
 from django.conf import settings
 
 from common.errors import one_line
+from common.tls import make_context
 from upkeep import variable_sources
 from upkeep.doctor.findings import TIMEOUT_SECONDS, Finding
 from upkeep.doctor.remedies import RESTART_REMEDY
@@ -61,9 +62,7 @@ def request(url: str) -> Response:
 
     It ignores the environment's HTTP proxy, whose errors would hide the step that fails.
     """
-    trust = ssl.create_default_context()
-    if settings.TLS_CA_FILE:
-        trust.load_verify_locations(settings.TLS_CA_FILE)
+    trust = make_context(settings.TLS_CA_FILE)
     opener = build_opener(ProxyHandler({}), HTTPSHandler(context=trust))
     try:
         if urlsplit(url).scheme not in ("http", "https"):

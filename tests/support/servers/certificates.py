@@ -14,8 +14,10 @@ DAY = timedelta(days=1)
 
 
 class Authority:
-    def __init__(self, folder: Path, name: str = "authority") -> None:
+    def __init__(self, folder: Path, name: str = "authority", *, is_minimal: bool = False) -> None:
+        """`is_minimal` leaves out key usages and identifiers, as operators' own authorities may."""
         self._folder = folder
+        self._is_minimal = is_minimal
         self._name = _name(name)
         self._key = ec.generate_private_key(ec.SECP256R1())
         certificate = self._sign(self._name, self._key, DAY)
@@ -62,6 +64,13 @@ class Authority:
         )
         if hosts:
             builder = builder.add_extension(x509.SubjectAlternativeName(hosts), critical=False)
+        if not self._is_minimal:
+            issuer_id = x509.AuthorityKeyIdentifier.from_issuer_public_key(self._key.public_key())
+            subject_id = x509.SubjectKeyIdentifier.from_public_key(key.public_key())
+            builder = builder.add_extension(issuer_id, critical=False)
+            builder = builder.add_extension(subject_id, critical=False)
+            if not hosts:
+                builder = builder.add_extension(_SIGNS_CERTIFICATES, critical=True)
         return builder.sign(self._key, hashes.SHA256())
 
     def _write(self, name: str, content: bytes) -> str:
@@ -76,3 +85,14 @@ def _name(name: str) -> x509.Name:
 
 _PEM = serialization.Encoding.PEM
 _LOCALHOST = x509.DNSName("localhost")
+_SIGNS_CERTIFICATES = x509.KeyUsage(
+    digital_signature=False,
+    content_commitment=False,
+    key_encipherment=False,
+    data_encipherment=False,
+    key_agreement=False,
+    key_cert_sign=True,
+    crl_sign=True,
+    encipher_only=False,
+    decipher_only=False,
+)

@@ -60,7 +60,7 @@ def serving() -> Iterator[Servers]:
         stack.callback(shutil.rmtree, folder, ignore_errors=True)
         folder.chmod(0o755)  # lets PostgreSQL's user enter the folder
         (folder / "log").mkdir()
-        authority = Authority(folder)
+        authority = Authority(folder, is_minimal=True)
         certificate, key = authority.issue("server", is_for_localhost=False)
 
         server_ports = Ports(postgres=ports.find_free(), redis=ports.find_free())

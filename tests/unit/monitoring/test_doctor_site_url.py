@@ -19,7 +19,7 @@ CLOSED_PORT = "https://127.0.0.1:1"
 
 @pytest.fixture
 def proxy(settings: Settings, tmp_path: Path) -> Iterator[Site]:
-    authority = Authority(tmp_path)
+    authority = Authority(tmp_path, is_minimal=True)
     with Site(authority) as site:
         settings.IS_PRODUCTION, settings.SITE_URL = True, site.url
         settings.TLS_CA_FILE = authority.file

@@ -100,7 +100,7 @@ def test_a_process_starts_and_recovers_without_the_cluster(
 @pytest.mark.parametrize("has_authority", [True, False])
 @pytest.mark.long
 def test_each_client_speaks_tls_and_verifies_the_nodes(tmp_path: Path, has_authority: bool) -> None:
-    signer = Authority(tmp_path)
+    signer = Authority(tmp_path, is_minimal=True)
     security = Security("a/b@c", *signer.issue("server", is_for_localhost=False), signer.file)
     authority = signer.file if has_authority else Authority(tmp_path, "other").file
     with (

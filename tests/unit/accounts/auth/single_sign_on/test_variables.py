@@ -53,7 +53,7 @@ def test_the_values_are_normalized() -> None:
 
 
 def test_a_private_authority_must_be_named(settings: Settings, tmp_path: Path) -> None:
-    authority = Authority(tmp_path)
+    authority = Authority(tmp_path, is_minimal=True)
     with SmallProvider(authority) as provider:
         settings.OIDC_ISSUER = provider.url
         with pytest.raises(ProviderDown, match="certificate"):
