@@ -1,6 +1,6 @@
 # One image for all processes; the command chooses one.
 # See docker-compose.yml and deploy/one-server/compose.yaml.
-FROM python:3.11-slim-bookworm AS build
+FROM python:3.14-slim-bookworm AS build
 WORKDIR /app
 RUN python -m venv /venv
 COPY requirements/base.txt requirements/base.txt
@@ -35,7 +35,7 @@ RUN DJANGO_SETTINGS_MODULE=twitter_project.settings.prod DATA_DIR=/data SINGLE_P
     SECRET_KEY=none JWT_SIGNING_KEY=none JWT_VERIFYING_KEY=none \
     /venv/bin/python manage.py collectstatic --no-input --verbosity 0
 
-FROM python:3.11-slim-bookworm
+FROM python:3.14-slim-bookworm
 # `backup` and `restore` need these programs, in at least the version of the PostgreSQL server.
 RUN apt-get update && apt-get install --yes --no-install-recommends postgresql-client-15 \
     && rm -rf /var/lib/apt/lists/*

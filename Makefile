@@ -1,6 +1,8 @@
 # The commands for developers. They install what they need into .venv; PYTHON names the interpreter.
 
-PYTHON ?= python3
+# .python-version is not 3.15 because orjson has no wheel for it on systems as old as Debian 12.
+PYTHON_VERSION := $(shell cat .python-version)
+PYTHON ?= $(shell python$(PYTHON_VERSION) -c '' 2>/dev/null && echo python$(PYTHON_VERSION) || echo python3)
 PORT ?= 8000
 TOPOLOGY ?= one
 REDIS ?= one
@@ -24,8 +26,8 @@ CHAOS_OF_HOSTS = exec $(BIN)/python -m deploy.hosts run $(OWN_FILES) -- \
 OWN_FILES = $(if $(FILES),--files "$(FILES)")
 DJHTML = git ls-files -z '*.html' | xargs -0 $(BIN)/python -m djhtml --tabwidth 2
 
-NEW_ENOUGH = { $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || { \
-	echo "$(PYTHON) is missing or older than Python 3.11: install it or name another: make PYTHON=python3.12 ..." >&2; exit 1; }; }
+NEW_ENOUGH = { $(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null || { \
+	echo "$(PYTHON) is missing or older than Python 3.14: install it (docs/operations/python.md) or name another: make PYTHON=/path/to/python3.14 ..." >&2; exit 1; }; }
 
 CHECKS = check-format check-lint check-names check-types check-imports check-migrations check-secrets check-protos check-translations check-manual
 
@@ -161,7 +163,7 @@ profile: .venv/dev ## draw a flame graph (TARGET=feed, home, mastodon_home, post
 
 # Each step leaves a file in .venv, so make skips it the next time.
 
-.venv/made:
+.venv/made: .python-version
 	@$(NEW_ENOUGH)
 	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { \
 		echo "$(PYTHON) cannot create a virtual environment; on Debian, run as root: apt-get install -y python3-venv" >&2; exit 1; }

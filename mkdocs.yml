@@ -39,6 +39,7 @@ nav:
       - operations.md
       - One server:
           - operations/one-server.md
+          - operations/python.md
           - operations/compose.md
           - operations/mail.md
           - operations/backup.md
@@ -61,6 +62,7 @@ nav:
           - security.md
           - tested.md
       - Upgrade notes:
+          - releases/0.8.md
           - releases/0.7.md
           - releases/0.6.md
           - releases/0.5.md

@@ -25,5 +25,5 @@ jobs:
           fetch-depth: 0 # a test runs the last release beside this code
       - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5.6.0
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - run: .ci/run

@@ -25,7 +25,7 @@ jobs:
           fetch-depth: 0 # a test runs the last release beside this code
       - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5.6.0
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - if: matrix.part == 'compose' # without an engine, the part would be skipped
         run: docker info && docker compose version
       - run: make test FULL=1 PART=${{ matrix.part }}
@@ -38,6 +38,6 @@ jobs:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - uses: actions/setup-python@a26af69be951a213d495a4c3e4e4022e16d87065 # v5.6.0
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - run: make .venv/dev services
       - run: .venv/bin/pytest --api tests/stack/test_api.py

@@ -26,7 +26,7 @@ def fill(folder: Path, secret: str) -> subprocess.CompletedProcess[str]:
     [values] = re.findall(r"```sh\n(HOST=.*?)```", MANUAL, re.DOTALL)
     [commands] = re.findall(r"```sh\n([^`]*deploy.hosts.filling[^`]*)```", MANUAL)
     (folder / "hosts.env").write_text(values.replace("…", secret))
-    script = commands.replace("/root/", f"{folder}/").replace("python3", sys.executable)
+    script = commands.replace("/root/", f"{folder}/").replace("python3.14", sys.executable)
     return subprocess.run(
         ["sh", "-e", "-c", script], cwd=ROOT, capture_output=True, text=True, check=False
     )
