@@ -46,7 +46,7 @@ class PopularAuthor:
     follower_ids: Sequence[int]  # ascending
 
     @classmethod
-    def make(cls, size: int = FOLLOWER_COUNT) -> "PopularAuthor":
+    def make(cls, size: int = FOLLOWER_COUNT) -> PopularAuthor:
         author, *followers = write_users("popular", size + 1)
         write_follows([(user, author) for user in followers])
         return cls(author_id=author.id, follower_ids=[user.id for user in followers])
@@ -59,7 +59,7 @@ class RankedAuthors:
     follower_ids: Mapping[int, Sequence[int]]  # by author
 
     @classmethod
-    def make(cls, popular: PopularAuthor) -> "RankedAuthors":
+    def make(cls, popular: PopularAuthor) -> RankedAuthors:
         users = [User(id=id) for id in popular.follower_ids]
         counts = [FOLLOWER_COUNT // rank for rank in range(1, AUTHORS_WITH_FOLLOWERS + 1)]
         counts += [0] * AUTHORS_WITHOUT_FOLLOWERS
@@ -84,7 +84,7 @@ class MillionFollowers:
     followers_by_small_author: Mapping[int, Sequence[int]]  # the ids are in ascending order
 
     @classmethod
-    def make(cls, size: int = 1_000_000) -> "MillionFollowers":
+    def make(cls, size: int = 1_000_000) -> MillionFollowers:
         [author] = write_users("million", 1)
         before_id = first_id_at(timezone.now() - timedelta(days=31)) // 10**7 * 10**7
         _write_followers(author, before_id, size)
@@ -106,7 +106,7 @@ class LargeAccount:
     follower_ids: Sequence[int]
 
     @classmethod
-    def make(cls, size: int) -> "LargeAccount":
+    def make(cls, size: int) -> LargeAccount:
         user, *followers = write_users("large", size + 1)
         write_follows([(follower, user) for follower in followers])
         Tweet.objects.bulk_create(_tweets([user], ["The first snow."] * size), batch_size=2000)
@@ -120,7 +120,7 @@ class HeavyReader:
     user_id: int
 
     @classmethod
-    def make(cls, name: str, *, followed: int, tweets: int) -> "HeavyReader":
+    def make(cls, name: str, *, followed: int, tweets: int) -> HeavyReader:
         reader, *authors = write_users(name, followed + 1)
         write_follows([(reader, author) for author in authors])
         contents = ["The first snow."] * tweets
@@ -136,7 +136,7 @@ class SocialGraph:
     contents: Sequence[str]
 
     @classmethod
-    def make(cls) -> "SocialGraph":
+    def make(cls) -> SocialGraph:
         """Inserts the users, follows and tweets, without publishing events."""
         friendships, contents = _graph(), _contents()
         users = write_users("node", len(friendships.nodes))

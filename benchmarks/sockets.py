@@ -3,12 +3,9 @@
 import asyncio
 import time
 from collections.abc import Callable, Coroutine, Iterable
-from typing import TypeVar
 from urllib.parse import urlsplit
 
 from benchmarks.samples import CheckFailed
-
-T = TypeVar("T")
 
 _HANDSHAKE = (
     "GET /live HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n"
@@ -54,7 +51,7 @@ class Sockets:
         self._sockets: list[_Socket] = []
         self._run(self._open(tokens))
 
-    def _run(self, work: Coroutine[None, None, T]) -> T:
+    def _run[T](self, work: Coroutine[None, None, T]) -> T:
         try:
             return self._loop.run_until_complete(asyncio.wait_for(work, _DEADLINE_SECONDS * 4))
         except TimeoutError:

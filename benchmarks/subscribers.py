@@ -30,12 +30,14 @@ class Subscribers:
     notification_ids: Mapping[Key, int]  # in the order of the subscriptions
 
     @classmethod
-    def make(cls, name: str, endpoints: Sequence[str]) -> "Subscribers":
+    def make(cls, name: str, endpoints: Sequence[str]) -> Subscribers:
         count = len(endpoints)
         users = write_users(name, 2 * count)
         recipients, authors = users[:count], users[count:]
         parents = write_tweets(user.id for user in recipients)
-        replies = Tweet.objects.bulk_create(map(_reply, new_ids(count), authors, parents))
+        replies = Tweet.objects.bulk_create(
+            map(_reply, new_ids(count), authors, parents, strict=True)
+        )
         keys = [
             Key(user.id, "reply", reply.id, reply.user_id)
             for user, reply in zip(recipients, replies, strict=True)
@@ -44,7 +46,7 @@ class Subscribers:
         notifications = Notification.objects.filter(user_id__in=[key.user_id for key in keys])
         ids = dict(notifications.values_list("user_id", "id"))
 
-        subscriptions = list(map(_subscription, recipients, endpoints))
+        subscriptions = list(map(_subscription, recipients, endpoints, strict=False))
         _give_to_app(subscriptions[1::2])
         return cls(
             subscriptions=Subscription.objects.bulk_create(subscriptions),

@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
 from types import MappingProxyType
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 from urllib.parse import urlsplit
 
 import redis
@@ -40,8 +40,6 @@ from deploy.local.readiness import (
 from messaging.broker import broker
 from messaging.worker import workers
 
-T = TypeVar("T")
-
 SETTINGS = "benchmarks.settings"
 BASELINE_SETTINGS = "benchmarks.baseline_settings"
 
@@ -57,7 +55,7 @@ class Testbed:
         self._processes = Processes(Path(folder))
         self._resources.callback(self._processes.stop_all)
 
-    def __enter__(self) -> "Testbed":
+    def __enter__(self) -> Testbed:
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -90,11 +88,11 @@ class Testbed:
             self.defer(self.empty_redis)
         return self._scope
 
-    def enter(self, context: AbstractContextManager[T]) -> T:
+    def enter[T](self, context: AbstractContextManager[T]) -> T:
         """Enters the context until the scope ends."""
         return self._scope.enter_context(context)
 
-    def share(self, make: Callable[["Testbed"], T]) -> T:
+    def share[T](self, make: Callable[[Testbed], T]) -> T:
         """Returns `make(self)`, cached for the current scope so that a group's rows share it."""
         if make not in self._shared:
             self._shared[make] = make(self)

@@ -4,6 +4,7 @@ import subprocess
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import batched
 from urllib.parse import urlsplit
 
 import redis
@@ -13,7 +14,6 @@ from benchmarks.datasets import FOLLOWER_COUNT
 from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.server_pids import REDIS
 from benchmarks.testbed import Testbed
-from common.batches import batched
 from common.ids import RANDOM_BITS
 from deploy.services import programs
 from feed.storage.keys import timeline

@@ -1,17 +1,15 @@
 """Caches results that all processes share, such as the trends."""
 
 from collections.abc import Callable
-from typing import TypeVar, cast
+from typing import cast
 
 from django.core.cache import caches
-
-T = TypeVar("T")
 
 _REFRESH_SECONDS = 60
 _TTL_SECONDS = 3600  # how long an unused result stays cached
 
 
-def once_a_minute(name: str, calculate: Callable[[], T]) -> T:
+def once_a_minute[T](name: str, calculate: Callable[[], T]) -> T:
     """Returns the cached result. The first request in a minute calculates it for all processes.
 
     Other requests get the previous result meanwhile. While Redis is down, each process calculates

@@ -4,12 +4,10 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from contextvars import ContextVar
 from functools import lru_cache, wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from django.conf import settings
 from django.utils import formats, translation
-
-Function = TypeVar("Function", bound=Callable[..., Any])
 
 ENGLISH = "en"
 MAX_CODE_LENGTH = 16  # one of the longest is zh-hant
@@ -69,7 +67,9 @@ def format_number(number: int) -> str:
     return formats.number_format(number, force_grouping=True)
 
 
-def memoize_by_language(max_entries: int) -> Callable[[Function], Function]:
+def memoize_by_language[Function: Callable[..., Any]](
+    max_entries: int,
+) -> Callable[[Function], Function]:
     """Works like `lru_cache`, for a function whose result contains translated text."""
 
     def decorate(function: Function) -> Function:

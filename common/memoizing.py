@@ -2,11 +2,9 @@
 
 from collections.abc import Callable
 from functools import lru_cache, wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 import orjson
-
-Function = TypeVar("Function", bound=Callable[..., Any])
 
 # A usual tweet's JSON has 1 or 2 kB. With 2,000 characters of hashtags it can have 26 kB.
 MAX_ARGUMENT_BYTES = 6000
@@ -16,7 +14,7 @@ class _TooLarge(Exception):
     """Leaves `lru_cache` without a result to store."""
 
 
-def memoize_small(max_entries: int) -> Callable[[Function], Function]:
+def memoize_small[Function: Callable[..., Any]](max_entries: int) -> Callable[[Function], Function]:
     """Works like `lru_cache`, but stores no call whose arguments exceed `MAX_ARGUMENT_BYTES`.
 
     The arguments must be positional. Only a miss measures them, so that hits stay fast.

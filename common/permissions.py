@@ -5,19 +5,17 @@ Rules decide what a caller may do to an object. Views' `permission_classes` and
 """
 
 from collections.abc import Callable
-from typing import Generic, ParamSpec
 
 from django.utils.translation import gettext as _
 
 from common.errors import Forbidden, ServiceError
 
-Facts = ParamSpec("Facts")
 Decision = ServiceError | bool
 
 MODERATORS_GROUP = "Moderators"  # `moderation.roles` creates it
 
 
-class Rule(Generic[Facts]):
+class Rule[**Facts]:
     """A decorator that turns a pure function into a permission rule.
 
     A rule decides from its arguments alone. The caller loads them, under a lock if they must not

@@ -33,7 +33,7 @@ class Cursor(NamedTuple):
     shown_ids: Sequence[int]  # older tweets that earlier pages have already shown
 
     @classmethod
-    def parse(cls, text: str) -> "Cursor":
+    def parse(cls, text: str) -> Cursor:
         """Parses a text that `FeedQuery` validated."""
         before_id, *shown_ids = map(int, text.split("."))
         return cls(before_id, shown_ids)

@@ -63,7 +63,7 @@ def _find_cached_block(viewer_id: int) -> _Block | None:
     try:
         blob = run("GET", keys.older(viewer_id))
         before_id, is_last, *entries = map(int, blob.split() if isinstance(blob, bytes) else [])
-    except (redis.ResponseError, ValueError):
+    except redis.ResponseError, ValueError:
         return None
     return _Block(before_id, bool(is_last), entries)
 

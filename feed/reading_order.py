@@ -2,12 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from itertools import pairwise
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from hydration.assembly import HydratedTweet
 from hydration.replies import continues_thread, find_reply
 
-_Replies: TypeAlias = Mapping[int, Sequence[HydratedTweet]]  # by the id of their parent
+type _Replies = Mapping[int, Sequence[HydratedTweet]]  # by the id of their parent
 # A long thread shows its first post and this many of its last posts.
 _LAST_POSTS = 2
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import cache, partial
 from time import perf_counter
-from typing import Any, NamedTuple, TypeAlias, cast
+from typing import Any, NamedTuple, cast
 
 import grpc
 from django.conf import settings
@@ -54,7 +54,7 @@ _OPTIONS = [
     ("grpc.dns_min_time_between_resolutions_ms", 5_000),  # 30,000 by default; pods come and go
 ]
 
-MethodHandler: TypeAlias = "grpc.RpcMethodHandler[Any, Any]"
+type MethodHandler = grpc.RpcMethodHandler[Any, Any]
 
 
 class Context(NamedTuple):

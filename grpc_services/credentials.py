@@ -109,5 +109,5 @@ def _expiry(service: str, key: str, token: str) -> float:
             options={"require": ["aud", "exp"], "verify_exp": False},
         )
         return float(claims["exp"])
-    except (jwt.InvalidTokenError, ValueError, TypeError, RecursionError):
+    except jwt.InvalidTokenError, ValueError, TypeError, RecursionError:
         return 0.0

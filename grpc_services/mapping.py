@@ -9,16 +9,13 @@ from collections.abc import Callable
 from datetime import datetime
 from inspect import Parameter, signature
 from types import NoneType
-from typing import Any, Generic, NamedTuple, TypeVar, get_args, get_type_hints
+from typing import Any, NamedTuple, get_args, get_type_hints
 
 from google.protobuf.descriptor import FieldDescriptor
 from google.protobuf.message import Message
 from google.protobuf.message_factory import GetMessageClass
 
 from common.times import from_ms, to_ms
-
-T = TypeVar("T")
-M = TypeVar("M", bound=Message)
 
 
 class Converter(NamedTuple):
@@ -28,7 +25,7 @@ class Converter(NamedTuple):
     from_proto: Callable[[Any], Any]
 
 
-class Mapper(Generic[T, M]):
+class Mapper[T, M: Message]:
     """Maps one record type. `custom` has converters for fields that the module's rules miss."""
 
     def __init__(self, record: type[T], message: type[M], /, **custom: Converter) -> None:

@@ -5,8 +5,8 @@ because clients do not reload an event that they have received.
 """
 
 from collections.abc import Collection, Mapping
+from itertools import batched
 
-from common.batches import batched
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.tweets import MarkKey, Marks

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import batched
 from typing import Any
 
 from django.utils import timezone
 
-from common.batches import batched
 from common.ids import parse_id
 from common.redis.client import redis_client
 from common.redis.commands import reply_or_none, run_all

@@ -28,7 +28,7 @@ from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
 from functools import lru_cache
 from itertools import product
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 from zlib import crc32
 
 import orjson
@@ -77,10 +77,10 @@ class CachedEntry(NamedTuple):
 
 
 # `cached` in scripts/cached.lua returns the fields of each entry's `CachedEntry`, in one flat list.
-CachedValues: TypeAlias = Sequence[bytes | None]
+type CachedValues = Sequence[bytes | None]
 # The fields of one `CachedEntry`. A plain tuple, because making 20 named tuples takes as long as
 # parsing the page.
-Row: TypeAlias = tuple[bytes | None, ...]
+type Row = tuple[bytes | None, ...]
 
 
 class Entry(NamedTuple):

@@ -77,7 +77,7 @@ def complete(
     """Works like `load`, starting from the values that `fragments.fetch` returned."""
     rows = rows_of(values)
     FRAGMENTS_READ.inc(len(rows))
-    results = list(map(assemble_cached, entry_ids, rows))
+    results = list(map(assemble_cached, entry_ids, rows, strict=True))
     if None not in results:
         return cast(list[HydratedTweet], results)
     reader = _Reader(viewer_id, get_tweets=get_tweets)

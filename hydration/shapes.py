@@ -5,7 +5,7 @@ value is the attribute of the same name in the gRPC client's dataclass. Nothing 
 """
 
 from functools import partial
-from typing import Any, ClassVar, TypeAlias, get_args
+from typing import Any, ClassVar, get_args
 
 from rest_framework import serializers
 
@@ -33,7 +33,7 @@ from hydration.fields import (
     serialize_shape,
 )
 
-Json: TypeAlias = dict[str, Any]
+Json = dict[str, Any]
 
 
 _PATH_HELP = "a path on this site; it may change"

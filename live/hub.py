@@ -16,7 +16,7 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Sequence
 from concurrent.futures import CancelledError, ThreadPoolExecutor
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 from weakref import WeakKeyDictionary
 
 from django.db import close_old_connections
@@ -43,8 +43,6 @@ from live.presentation import MatchedRecord, merge_edits, present, present_count
 from live.reader import Batch
 from live.subscriber import MAX_MISSED, Event, Subscriber
 from live.window import LoggedRecord, Window
-
-T = TypeVar("T")
 
 PING_SECONDS = 15
 _THREADS = 4
@@ -176,7 +174,7 @@ class Hub:
                 return
             try:
                 asyncio.run_coroutine_threadsafe(self._handle_batch(batch), loop).result()
-            except (RuntimeError, CancelledError):  # the loop has ended
+            except RuntimeError, CancelledError:  # the loop has ended
                 return
 
     async def _handle_batch(self, batch: Batch) -> None:
@@ -259,7 +257,7 @@ class Hub:
                 break
         return []
 
-    async def run(self, function: Callable[..., T], *args: Any) -> T:
+    async def run[T](self, function: Callable[..., T], *args: Any) -> T:
         return await asyncio.get_running_loop().run_in_executor(self._pool, _call, function, *args)
 
     # Periodic steps
@@ -326,7 +324,7 @@ def _topics_of(record: Record, subscriber: Subscriber) -> tuple[str, ...]:
     return tuple(filter(subscriber.routing_topics.__contains__, record.topics))
 
 
-def _discard(index: "defaultdict[Any, set[Subscriber]]", key: Any, subscriber: Subscriber) -> None:
+def _discard(index: defaultdict[Any, set[Subscriber]], key: Any, subscriber: Subscriber) -> None:
     index[key].discard(subscriber)
     if not index[key]:
         del index[key]
@@ -335,7 +333,7 @@ def _discard(index: "defaultdict[Any, set[Subscriber]]", key: Any, subscriber: S
 # These run in threads.
 
 
-def _call(function: Callable[..., T], *args: Any) -> T:
+def _call[T](function: Callable[..., T], *args: Any) -> T:
     close_old_connections()
     return function(*args)
 
@@ -360,7 +358,7 @@ def _disconnect(subscriber: Subscriber) -> None:
         presence.disconnect(subscriber.id, user_id=subscriber.viewer_id)
 
 
-_hubs: "WeakKeyDictionary[asyncio.AbstractEventLoop, Hub]" = WeakKeyDictionary()
+_hubs: WeakKeyDictionary[asyncio.AbstractEventLoop, Hub] = WeakKeyDictionary()
 
 
 def hub() -> Hub:

@@ -35,7 +35,9 @@ class Pacer:
     async def run(self, *steps: Step) -> None:
         """Gives each step its own task, so that a hanging step cannot delay the others."""
         due_events = [asyncio.Event() for _ in steps]
-        await asyncio.gather(self._keep_time(due_events), *map(self._repeat, steps, due_events))
+        await asyncio.gather(
+            self._keep_time(due_events), *map(self._repeat, steps, due_events, strict=True)
+        )
 
     async def _keep_time(self, due_events: list[asyncio.Event]) -> None:
         while True:

@@ -11,7 +11,7 @@ import logging
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import orjson
 from django.conf import settings
@@ -29,7 +29,6 @@ from mastodon_api.sessions import AppSession, open_session
 
 log = logging.getLogger(__name__)
 
-Function = TypeVar("Function", bound=Callable[..., object])
 
 # The scope of an endpoint that every valid token may call.
 ANY_SCOPE = ""
@@ -102,7 +101,7 @@ class Endpoint(NamedTuple):
 DECLARED: dict[str, dict[str, Endpoint]] = {}
 
 
-def endpoint(
+def endpoint[Function: Callable[..., object]](
     route: str, *, scope: str | None, takes_files: bool = False, for_strangers: bool = False
 ) -> Callable[[Function], Function]:
     """Declares an endpoint. `route` is a method and a Django path. `scope=None` ignores tokens.

@@ -1,13 +1,9 @@
 """A small in-process cache. Unlike Django's LocMemCache, it does not unpickle at each read."""
 
 import time
-from typing import Generic, TypeVar
-
-Key = TypeVar("Key")
-Value = TypeVar("Value")
 
 
-class ExpiringCache(Generic[Key, Value]):
+class ExpiringCache[Key, Value]:
     """A dictionary whose entries expire. It empties itself when it is full, and needs no lock."""
 
     def __init__(self, max_size: int) -> None:

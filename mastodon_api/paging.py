@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from functools import lru_cache, partial
-from typing import Any, NamedTuple, Protocol, TypeVar
+from typing import Any, NamedTuple, Protocol
 from urllib.parse import quote, unquote
 
 from django.utils.encoding import escape_uri_path
@@ -15,8 +15,6 @@ from mastodon_api.entities.statuses import Status
 from mastodon_api.ids import PLAIN_BOUNDS, STATUS_BOUNDS, BoundCodec
 from mastodon_api.presentation import serialize_accounts, serialize_raw_tweets
 from operations.responses import UserPage
-
-Page = TypeVar("Page", bound=Mapping[str, Any])
 
 _PARAMS_OMITTED_FROM_LINKS = ("max_id", "since_id", "min_id", "access_token")
 
@@ -48,7 +46,7 @@ def read_accounts(call: Call, read: Callable[..., UserPage], **arguments: Any) -
     return serialize_accounts(users, call.site)
 
 
-def read_page(
+def read_page[Page: Mapping[str, Any]](
     call: Call,
     read: Callable[..., Page],
     sizes: PageSizes,
@@ -63,7 +61,7 @@ def read_page(
     return read_older_page(call, read, sizes, bounds, **lower_bounds, **arguments)
 
 
-def read_older_page(
+def read_older_page[Page: Mapping[str, Any]](
     call: Call,
     read: Callable[..., Page],
     sizes: PageSizes,

@@ -5,7 +5,7 @@ Names in forms nest as in Rails: `poll[options][]`, `fields_attributes[0][name]`
 
 import re
 from collections.abc import Iterable
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import parse_qsl
 
 import orjson
@@ -17,8 +17,6 @@ from common.http.json import JSON
 from common.http.multipart import MULTIPART
 from common.ids import MAX_ID
 from mastodon_api.ids import tweet_id_of
-
-T = TypeVar("T")
 
 _MAX_DEPTH = 4
 _MAX_PAIRS = 1000
@@ -104,17 +102,17 @@ class Params:
         text = self.clearable(name)
         return text and re.split("[-_]", text)[0].lower()
 
-    def option(self, name: str, choices: dict[str, T]) -> T | None:
+    def option[T](self, name: str, choices: dict[str, T]) -> T | None:
         if (text := self.text(name)) is None:
             return None
         if text not in choices:
             raise self.error(name, f"must be one of {', '.join(choices)}")
         return choices[text]
 
-    def nested(self, name: str) -> "Params":
+    def nested(self, name: str) -> Params:
         return Params(self._values.get(name), self._name(name))
 
-    def nested_list(self, name: str) -> list["Params"]:
+    def nested_list(self, name: str) -> list[Params]:
         """Returns a list of objects. Ignores other values: one web app sends `undefined`."""
         items = [item for item in self._items(name) if isinstance(item, dict)]
         if any(item and all(isinstance(value, dict) for value in item.values()) for item in items):

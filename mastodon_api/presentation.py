@@ -4,12 +4,12 @@ A page needs at most one service call each for the profiles, the filters and the
 """
 
 from collections.abc import Iterable, Sequence
+from itertools import batched
 from typing import Any, Protocol, cast
 
 import orjson
 
 from accounts import operations as accounts
-from common.batches import batched
 from common.errors import Unavailable, no_such
 from common.memoizing import dump_key
 from mastodon_api.entities.accounts import Account, serialize_account
@@ -126,7 +126,7 @@ def add_moved(users: Sequence[User], serialized: Sequence[Account], site: str) -
     targets = {
         target["id"]: serialize_account(target, site)
         for batch in batched(ids, _BATCH_SIZE)
-        for target in accounts.get_public_profiles(batch)["users"]
+        for target in accounts.get_public_profiles([*batch])["users"]
     }
     for user, account in zip(users, serialized, strict=True):
         if target := targets.get(user.get("moved_to_id", "")):
@@ -166,7 +166,7 @@ def _read_accounts(authors: Iterable[bytes], site: str) -> dict[bytes, bytes]:
     users = {
         account["id"]: account
         for ids in batched(missing.values(), _BATCH_SIZE)
-        for account in serialize_accounts(accounts.get_public_profiles(ids)["users"], site)
+        for account in serialize_accounts(accounts.get_public_profiles([*ids])["users"], site)
     }
     for author, id in missing.items():
         if id not in users:  # suspended or deleted just now

@@ -16,7 +16,7 @@ class StateFilter(admin.SimpleListFilter):
     parameter_name = "state"
 
     def lookups(
-        self, request: HttpRequest, model_admin: "admin.ModelAdmin[OutboxEvent]"
+        self, request: HttpRequest, model_admin: admin.ModelAdmin[OutboxEvent]
     ) -> Sequence[tuple[str, str]]:
         return [
             ("pending", pgettext("event", "pending")),

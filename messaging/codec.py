@@ -57,7 +57,7 @@ def decode(routing_key: str, body: bytes) -> Event:
             read, description = readers[name]
             try:
                 values[name] = read(value)
-            except (ValueError, TypeError, OverflowError):
+            except ValueError, TypeError, OverflowError:
                 raise Poison(f"{name} is not {description}: {_quote(value)}") from None
     if len(values) < len(readers):
         raise Poison(f"{next(name for name in readers if name not in values)} is missing")

@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy
 
 
 class OutboxEventQuerySet(models.QuerySet["OutboxEvent"]):
-    def pending(self) -> "OutboxEventQuerySet":
+    def pending(self) -> OutboxEventQuerySet:
         """Returns the events that the broker has not confirmed, oldest first."""
         return self.filter(published_at=None).order_by("id")
 

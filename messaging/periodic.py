@@ -9,7 +9,7 @@ called again after a pause (`messaging.loops`).
 import threading
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
-from typing import Any, TypeAlias, TypeVar
+from typing import Any
 
 from django.conf import settings
 from django.db import close_old_connections, connections
@@ -26,21 +26,20 @@ IDLE_SECONDS = 24 * 3600.0
 GAUGE_SECONDS = 60.0 if settings.MONITOR_LISTEN else IDLE_SECONDS
 _LONGEST_PAUSE_SECONDS = 10.0  # after an error
 
-F = TypeVar("F", bound=Callable[[], object])
-WorkQuery: TypeAlias = Callable[[Now], QuerySet[Any]]
+type WorkQuery = Callable[[Now], QuerySet[Any]]
 
 _high_frequency_functions: set[Callable[[], object]] = set()
 _work_queries: dict[Callable[[], object], Sequence[WorkQuery]] = {}
 _periods: dict[Callable[[], object], float] = {}
 
 
-def high_frequency(function: F) -> F:
+def high_frequency[F: Callable[[], object]](function: F) -> F:
     """Gives a periodic function the fast ticks, because users notice its delay."""
     _high_frequency_functions.add(function)
     return function
 
 
-def when(*work: WorkQuery) -> Callable[[F], F]:
+def when[F: Callable[[], object]](*work: WorkQuery) -> Callable[[F], F]:
     """Marks a periodic function that has work only while one of these queries has a row.
 
     It is called once more after the last row has gone, so that it can reset its gauges. List the
@@ -54,7 +53,7 @@ def when(*work: WorkQuery) -> Callable[[F], F]:
     return mark
 
 
-def every(seconds: float) -> Callable[[F], F]:
+def every[F: Callable[[], object]](seconds: float) -> Callable[[F], F]:
     """Marks a periodic function that is called after this time, even if no query shows work."""
 
     def mark(function: F) -> F:

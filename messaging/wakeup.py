@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import partial
-from typing import Any, TypeAlias
+from typing import Any
 
 from django.conf import settings
 from django.db import Error, connections
@@ -32,7 +32,7 @@ _WRITTEN_TABLE_PATTERN = re.compile(r'(?:INTO|UPDATE) "?(\w+)')
 
 log = logging.getLogger(__name__)
 
-_Wakeup: TypeAlias = tuple[str, str]  # a database's alias and a topic
+type _Wakeup = tuple[str, str]  # a database's alias and a topic
 
 _deferred_wakeups = ContextVar[set[_Wakeup] | None]("deferred_wakeups", default=None)
 _receivers: dict[_Wakeup, list[Callable[[], None]]] = {}

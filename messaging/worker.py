@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from itertools import groupby
 from time import perf_counter
-from typing import Any, TypeAlias, cast
+from typing import Any, cast
 
 from django.conf import settings
 from django.utils.module_loading import import_string
@@ -64,7 +64,7 @@ class Delivery:
     is_repeated: bool = False  # a worker may have handled it, in part or whole
 
 
-_DecodedDelivery: TypeAlias = tuple[Delivery, Event]
+type _DecodedDelivery = tuple[Delivery, Event]
 
 
 @dataclass(kw_only=True)

@@ -1,6 +1,7 @@
 """Checks notifications against the tweets and accounts services, and counters against the rows."""
 
 from collections.abc import Collection, Iterator
+from itertools import batched
 from typing import Any
 
 from django.db import connections
@@ -8,7 +9,6 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.db.models import Count, Exists, F, Max, OuterRef, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 
-from common.batches import batched
 from common.database.transactions import alias, aliases, atomic
 from common.ids import first_id_at
 from grpc_services.clients import participants

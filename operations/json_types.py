@@ -229,7 +229,7 @@ class Tweet(TweetContent):
     quote_policy: str
     link_preview: LinkPreview | None
     poll: Poll | None
-    quoted: NotRequired["Tweet | None"]
+    quoted: NotRequired[Tweet | None]
     # Only a post from another server has these.
     url: NotRequired[str]
     uri: NotRequired[str]
@@ -248,7 +248,7 @@ class Tweet(TweetContent):
     recipients: NotRequired[list[Author]]
     conversation_id: NotRequired[str | None]
     # Only a reply in a thread has these.
-    replies: NotRequired[list["Tweet"]]
+    replies: NotRequired[list[Tweet]]
     more: NotRequired[int]
 
 

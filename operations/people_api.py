@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from functools import cache
-from typing import Any, TypeAlias
+from typing import Any
 
 from grpc_services.generated import people_api_pb2 as pb
 from grpc_services.generated import people_api_pb2_grpc as people_api
@@ -11,7 +11,7 @@ from operations.declaring import Operation, operations_of
 from operations.serving import respond
 
 # Returns the name of the operation that handles a request.
-_ChooseOperation: TypeAlias = Callable[[Any], str]
+type _ChooseOperation = Callable[[Any], str]
 
 
 def _by_field(field: str, names: Mapping[str, str]) -> _ChooseOperation:

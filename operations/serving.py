@@ -40,7 +40,7 @@ def respond(operation: Operation[Any, Any], arguments: Json, context: Any) -> by
     return bytes(body) if isinstance(body, bytes) else orjson.dumps(body)
 
 
-def _make_handler(operation: Operation[Any, Any]) -> "grpc.RpcMethodHandler[Any, Any]":
+def _make_handler(operation: Operation[Any, Any]) -> grpc.RpcMethodHandler[Any, Any]:
     return grpc.unary_unary_rpc_method_handler(partial(respond, operation), _read_arguments)
 
 

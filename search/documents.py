@@ -127,7 +127,7 @@ def read(source: dict[str, Any]) -> Entry | None:
         if id and "deleted_at" in source:
             return Tombstone(id=id, deleted_at=parse_time(source["deleted_at"]))
         created_at = parse_time(source["created_at"])
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return None
     if id is None or user_id is None:
         return None

@@ -117,7 +117,7 @@ class Index(Protocol):
     """
 
     @property
-    def restricted(self) -> "Index":
+    def restricted(self) -> Index:
         """The index of unlisted and followers-only tweets: see `search.indexing.routing`."""
 
     def prepare(self) -> None:
@@ -160,7 +160,7 @@ class Index(Protocol):
     def iter_outdated_ids(self) -> Iterator[int]:
         """Yields the ids of documents that an earlier release wrote. Some searches miss them."""
 
-    def rebuild(self) -> "Rebuild":
+    def rebuild(self) -> Rebuild:
         """Creates a new index beside this one. From now on `write` writes to both.
 
         Deletes the new index of an earlier rebuild that did not finish.

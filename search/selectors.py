@@ -169,7 +169,7 @@ def find_tweet_id(hit: Hit) -> int | None:
         return None
     try:
         parse_time(source.get("created_at"))  # type: ignore[arg-type]
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     return id
 

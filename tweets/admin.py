@@ -50,7 +50,7 @@ class KindFilter(admin.SimpleListFilter):
     parameter_name = "kind"
 
     def lookups(
-        self, request: HttpRequest, model_admin: "admin.ModelAdmin[Tweet]"
+        self, request: HttpRequest, model_admin: admin.ModelAdmin[Tweet]
     ) -> Sequence[tuple[str, str]]:
         return [("own", _("no replies")), ("reply", _("replies"))]
 
@@ -67,7 +67,7 @@ class PostedFilter(admin.SimpleListFilter):
     parameter_name = "posted"
 
     def lookups(
-        self, request: HttpRequest, model_admin: "admin.ModelAdmin[Tweet]"
+        self, request: HttpRequest, model_admin: admin.ModelAdmin[Tweet]
     ) -> Sequence[tuple[str, str]]:
         return [
             ("1", _("in the last hour")),

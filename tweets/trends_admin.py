@@ -68,9 +68,9 @@ class HiddenTweetForm(forms.ModelForm):  # type: ignore[type-arg]
 class TrendExclusionAdmin(LargeTableAdmin):
     """A list to which moderators add, and from which they delete."""
 
-    list_title: "StrOrPromise"
-    list_subtitle: "StrOrPromise"
-    add_title: "StrOrPromise"
+    list_title: StrOrPromise
+    list_subtitle: StrOrPromise
+    add_title: StrOrPromise
     list_display_links = None
 
     def changelist_view(

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial, wraps
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from django.conf import settings
 from django.contrib import messages
@@ -36,8 +36,6 @@ from upkeep.health import read_health
 from upkeep.version import DATA_FORMAT, VERSION
 from web import zones
 from web.identities import describe_provider
-
-View = TypeVar("View", bound=Callable[..., Any])
 
 _ZONE_COOKIE = "admin_zone"  # admin_zone.js sets it
 # On a phone, admin_lists.css shows each row of these lists as a card.
@@ -137,7 +135,7 @@ class Site(AdminSite):
             messages.success(request, _("Your password is changed. Log in with the new one."))
         return response
 
-    def get_log_entries(self, request: HttpRequest) -> "QuerySet[LogEntry]":
+    def get_log_entries(self, request: HttpRequest) -> QuerySet[LogEntry]:
         """Returns the admin's log without the entries about tweets.
 
         Older entries about deleted tweets may contain the text of direct messages.
@@ -176,7 +174,7 @@ class Site(AdminSite):
             *super().get_urls(),
         ]
 
-    def admin_view(self, view: View, cacheable: bool = False) -> View:
+    def admin_view[View: Callable[..., Any]](self, view: View, cacheable: bool = False) -> View:
         return super().admin_view(_in_readers_zone(_refuse_bad_ids(view)), cacheable)
 
 
@@ -189,7 +187,7 @@ def _find_waiting(request: HttpRequest) -> dict[str, int]:
     return counts._asdict() | {"cases": counts.reports + counts.appeals}
 
 
-def _in_readers_zone(view: View) -> View:
+def _in_readers_zone[View: Callable[..., Any]](view: View) -> View:
     """Makes the view show and read times in the browser's time zone, or in UTC without scripts."""
 
     @wraps(view)
@@ -207,7 +205,7 @@ def _in_readers_zone(view: View) -> View:
     return cast(View, zoned)
 
 
-def _refuse_bad_ids(view: View) -> View:
+def _refuse_bad_ids[View: Callable[..., Any]](view: View) -> View:
     """Refuses a bulk action with 400 if an id is malformed, before Django queries by that id."""
 
     @wraps(view)

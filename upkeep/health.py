@@ -28,7 +28,7 @@ _MAX_RESULT_AGE_SECONDS = 60.0
 
 @dataclass(frozen=True)
 class Problem:
-    extent: "StrOrPromise"  # a sentence with the size of the problem, or ""
+    extent: StrOrPromise  # a sentence with the size of the problem, or ""
     lines: list[str] = field(default_factory=list)  # as `doctor` would print them
 
 

@@ -51,7 +51,7 @@ _TIMEOUT_SECONDS = 2.0
 _NODE_TIMEOUT_SECONDS = 1.0  # for a cluster, whose nodes are asked one after the other
 
 _lock = threading.Lock()
-_runners: dict[str, "_ProbeRunner"] = {}
+_runners: dict[str, _ProbeRunner] = {}
 
 
 def run_probes(probes: Mapping[str, Probe]) -> dict[str, bool]:
@@ -192,7 +192,7 @@ def elasticsearch(url: str) -> None:
             raise RuntimeError("the index is red")
 
 
-def is_index_red(client: "Elasticsearch") -> bool:
+def is_index_red(client: Elasticsearch) -> bool:
     """Returns whether the search index lacks a shard. Ignores the cluster's other indices."""
     name = settings.ELASTICSEARCH_INDEX
     health = client.cluster.health(index=f"{name}*", level="indices")

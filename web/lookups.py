@@ -3,9 +3,9 @@
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
+from itertools import batched
 
 from accounts import operations as accounts
-from common.batches import batched
 from common.errors import TooMany, Unauthenticated, Unavailable
 from common.fediverse.handles import find_handles, normalize_handle
 from common.http.pagination import DEFAULT_LIMIT, MAX_LIMIT
@@ -24,7 +24,7 @@ def find_users(ids: Iterable[str]) -> dict[str, Author]:
     """
     try:
         responses = [accounts.look_up_users(ids=batch) for batch in _comma_separated_batches(ids)]
-    except (Unavailable, TooMany, Unauthenticated):
+    except Unavailable, TooMany, Unauthenticated:
         return {}
     return {user["id"]: user for response in responses for user in response["users"]}
 

@@ -93,7 +93,7 @@ class Defaults(NamedTuple):
     quote_policy: str
 
     @classmethod
-    def of(cls, user: User | Author) -> "Defaults":
+    def of(cls, user: User | Author) -> Defaults:
         """Reads the visitor's own account or a tweet's author. A profile lacks the policies."""
         return cls(
             user["locked"], user.get("reply_policy", EVERYONE), user.get("quote_policy", EVERYONE)

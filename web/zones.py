@@ -70,7 +70,7 @@ def read_time(local_time: str, zone_name: str) -> datetime:
     try:
         moment = datetime.fromisoformat(local_time).replace(tzinfo=zone)
         round_trip = moment.astimezone(UTC).astimezone(zone)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise Invalid(_("enter a date and a time, such as 2027-03-01 09:00")) from None
     if round_trip != moment:
         raise Invalid(_("clocks skip this time when summer time begins; choose another one"))

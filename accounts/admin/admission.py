@@ -86,7 +86,7 @@ class ApplicationAdmin(LargeTableAdmin):
         request: HttpRequest,
         queryset: QuerySet[Application],
         decide: Callable[[Application], User | None],
-        outcome: "StrOrPromise",
+        outcome: StrOrPromise,
     ) -> None:
         count = 0
         for application in queryset:

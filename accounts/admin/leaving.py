@@ -64,7 +64,7 @@ def _find_with_auto_deletion(members: Sequence[User]) -> list[User] | None:
 
 
 def _mark_as_left(
-    model_admin: "admin.ModelAdmin[User]", request: HttpRequest, member: User, reason: str
+    model_admin: admin.ModelAdmin[User], request: HttpRequest, member: User, reason: str
 ) -> int:
     """Also writes the member's history. Returns the number of withdrawn invitations."""
     actor = cast(User, request.user)
@@ -126,7 +126,7 @@ class Readmit(_MembershipTask):
 
 @admin.action(description=gettext_lazy("Mark the selected members as left"), permissions=["change"])
 def mark_selected_as_left(
-    model_admin: "admin.ModelAdmin[User]", request: HttpRequest, queryset: QuerySet[User]
+    model_admin: admin.ModelAdmin[User], request: HttpRequest, queryset: QuerySet[User]
 ) -> HttpResponse | None:
     """Asks for one reason first. It skips the actor, whom selecting all would lock out."""
     others = queryset.filter(handle=None, left_at=None).exclude(id=cast(User, request.user).id)

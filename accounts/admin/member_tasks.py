@@ -39,11 +39,11 @@ class ReasonForm(forms.Form):
 
 class MemberTask(ABC):
     name: ClassVar[str]  # the end of the URL, and the name of the template
-    label: ClassVar["StrOrPromise"]
+    label: ClassVar[StrOrPromise]
     form_class: ClassVar[type[forms.Form]] = forms.Form
 
     def __init__(
-        self, model_admin: "admin.ModelAdmin[User]", request: HttpRequest, member: User
+        self, model_admin: admin.ModelAdmin[User], request: HttpRequest, member: User
     ) -> None:
         self.model_admin, self.request, self.member = model_admin, request, member
         self.actor = cast(User, request.user)
@@ -65,7 +65,7 @@ class MemberTask(ABC):
 
     @classmethod
     def respond(
-        cls, model_admin: "admin.ModelAdmin[User]", request: HttpRequest, object_id: str
+        cls, model_admin: admin.ModelAdmin[User], request: HttpRequest, object_id: str
     ) -> HttpResponse:
         if not model_admin.has_view_permission(request):
             raise PermissionDenied

@@ -23,7 +23,7 @@ class RoleFilter(admin.SimpleListFilter):
     parameter_name = "role"
 
     def lookups(
-        self, request: HttpRequest, model_admin: "admin.ModelAdmin[User]"
+        self, request: HttpRequest, model_admin: admin.ModelAdmin[User]
     ) -> Sequence[tuple[str, str]]:
         return [(role, format_role(role)) for role in (*list_roles(), CUSTOM)]
 
@@ -41,7 +41,7 @@ class StateFilter(admin.SimpleListFilter):
     parameter_name = "state"
 
     def lookups(
-        self, request: HttpRequest, model_admin: "admin.ModelAdmin[User]"
+        self, request: HttpRequest, model_admin: admin.ModelAdmin[User]
     ) -> Sequence[tuple[str, str]]:
         return [
             ("active", pgettext("state", "Active")),

@@ -290,7 +290,7 @@ class UserAdmin(LargeTableAdmin):
         )
 
     def save_model(
-        self, request: HttpRequest, obj: User, form: "ModelForm[User]", change: bool
+        self, request: HttpRequest, obj: User, form: ModelForm[User], change: bool
     ) -> None:
         """Writes the changed fields only: the row may change while the form is open."""
         assert isinstance(form, UserForm)
@@ -354,7 +354,7 @@ class UserAdmin(LargeTableAdmin):
         request: HttpRequest,
         queryset: QuerySet[User],
         action: Callable[..., Any],
-        outcome: "StrOrPromise",
+        outcome: StrOrPromise,
     ) -> None:
         count = 0
         for user in queryset.only("username", "handle"):

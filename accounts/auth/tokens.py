@@ -66,7 +66,7 @@ def read_refresh(text: str) -> RefreshClaims:
     try:
         claims = RefreshToken(text)  # type: ignore[arg-type]
     # The header is parsed before the signature is checked, and deep nesting raises RecursionError.
-    except (TokenError, RecursionError):
+    except TokenError, RecursionError:
         raise invalid_token_error() from None
     user_id, epoch = parse_id(str(claims.get("user_id"))), claims.get("epoch")
     family = claims.get("family")

@@ -11,10 +11,10 @@ from accounts.models.users import User
 
 
 class AnnouncementQuerySet(models.QuerySet["Announcement"]):
-    def started(self) -> "AnnouncementQuerySet":
+    def started(self) -> AnnouncementQuerySet:
         return self.filter(starts_at__lte=timezone.now())
 
-    def current(self) -> "AnnouncementQuerySet":
+    def current(self) -> AnnouncementQuerySet:
         return self.started().exclude(ends_at__lte=timezone.now())
 
 

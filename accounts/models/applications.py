@@ -48,5 +48,5 @@ class Application(models.Model):
         return self.username
 
     @classmethod
-    def select_named(cls, username: str) -> models.QuerySet["Application"]:
+    def select_named(cls, username: str) -> models.QuerySet[Application]:
         return cls.objects.alias(name=Lower("username")).filter(name=username.lower())

@@ -26,7 +26,7 @@ def fold_name(display_name: str) -> dict[str, str]:
     return {"folded_name": " ".join(list_spellings(display_name)), "folded_from": display_name}
 
 
-class FoldedNameField(models.TextField):  # type: ignore[type-arg]
+class FoldedNameField(models.TextField):
     """One of the two columns. Saving a model fills it, also with `bulk_create`."""
 
     def pre_save(self, model_instance: Any, add: bool) -> str:

@@ -23,7 +23,7 @@ class FormerUsername(models.Model):
         return self.hash
 
     @classmethod
-    def of(cls, username: str) -> "FormerUsername":
+    def of(cls, username: str) -> FormerUsername:
         return cls(hash=sha256(f"username {username.lower()}".encode()).hexdigest())
 
     @classmethod

@@ -69,11 +69,11 @@ class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type:
         """Returns whether an account has or had this username."""
         return self.named(username).exists() or FormerUsername.is_former(username)
 
-    def get_by_natural_key(self, username: str | None) -> "User":
+    def get_by_natural_key(self, username: str | None) -> User:
         user: User = self.named(username or "").get()
         return user
 
-    def create_superuser(self, username: str, email: str, password: str, **_: Any) -> "User":
+    def create_superuser(self, username: str, email: str, password: str, **_: Any) -> User:
         """Creates a superuser.
 
         Raises `ValidationError` for a username or e-mail address that registration would refuse.

@@ -6,7 +6,7 @@ viewer can still block or remove them.
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from django.db.models import BigIntegerField, Exists, Model, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
@@ -35,8 +35,6 @@ MAX_COUNTED_REQUESTS = 100
 _NOTE_SQL = (
     "SELECT text FROM accounts_note WHERE user_id = %(user_id)s AND target_id = %(target_id)s"
 )
-
-Row = TypeVar("Row", bound=Model)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -158,7 +156,9 @@ def _empty_profile(user_id: int, username: str) -> User:
     )
 
 
-def without_blocked(rows: QuerySet[Row], *, side: str, viewer_id: int | None) -> QuerySet[Row]:
+def without_blocked[Row: Model](
+    rows: QuerySet[Row], *, side: str, viewer_id: int | None
+) -> QuerySet[Row]:
     """Leaves out the rows whose column `side` has a user who blocks the viewer or is blocked."""
     if viewer_id is None:
         return rows

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from hashlib import sha256
-from typing import TypeVar
 
 import orjson
 
@@ -12,8 +11,6 @@ from accounts.models import User
 from accounts.models.owned import Owned
 from common.database.transactions import atomic, with_new_id
 from common.idempotency import check_key, reused_key
-
-Row = TypeVar("Row", bound=Owned)
 
 
 @contextmanager
@@ -24,7 +21,9 @@ def locked_owner(user_id: int) -> Iterator[None]:
         yield
 
 
-def create_once(row: Row, *, key: str | None, request: object, admit: Callable[[Row], None]) -> Row:
+def create_once[Row: Owned](
+    row: Row, *, key: str | None, request: object, admit: Callable[[Row], None]
+) -> Row:
     """Inserts the row, or returns the row already created with the same idempotency key.
 
     `admit` runs in the transaction before a row is inserted, and may refuse it.

@@ -1,7 +1,6 @@
 """Has the federation service find the people and posts of other servers that a file names."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TypeAlias
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -12,7 +11,7 @@ from grpc_services.clients import federation, sharing
 from grpc_services.clients.federation import LookupResult
 from grpc_services.permissions import reach_other_servers
 
-Results: TypeAlias = Mapping[Record, LookupResult]
+type Results = Mapping[Record, LookupResult]
 
 
 def is_local(line: ListEntry) -> bool:

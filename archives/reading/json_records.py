@@ -7,7 +7,7 @@ import json
 import re
 from collections.abc import Iterator
 from contextlib import suppress
-from typing import IO, Any, TypeAlias
+from typing import IO, Any
 
 from django.utils.translation import gettext as _
 
@@ -16,7 +16,7 @@ from archives.reading.records import MAX_RECORD_LENGTH, MAX_TWEETS, Unreadable
 from common.languages import format_number
 from common.text.normalizing import to_normal_form
 
-Json: TypeAlias = dict[str, Any]
+type Json = dict[str, Any]
 
 # Reading an object raises these errors if values are missing or have the wrong type.
 SHAPE_ERRORS = (LookupError, TypeError, AttributeError, ValueError, OverflowError)

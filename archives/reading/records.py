@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import IO, Literal, TypeAlias, get_args
+from typing import IO, Literal, get_args
 
 from django.utils.translation import gettext_noop
 
@@ -11,7 +11,7 @@ from common.limits.media import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.attributes import Attributes
 from grpc_services.domain.constants import EVERYONE
 
-Kind: TypeAlias = Literal["follows", "blocks", "mutes", "bookmarks", "tweets", "lists", "domains"]
+Kind = Literal["follows", "blocks", "mutes", "bookmarks", "tweets", "lists", "domains"]
 KINDS: tuple[Kind, ...] = get_args(Kind)
 
 # Increase this whenever a change to a reader makes the same file yield different records, because a
@@ -152,4 +152,4 @@ def with_poll(text: str, options: Iterable[tuple[str, object]]) -> str:
     return "\n".join([text, "", *lines]).strip() if lines else text
 
 
-Record: TypeAlias = ListEntry | Preference | Tweet | Problem
+type Record = ListEntry | Preference | Tweet | Problem

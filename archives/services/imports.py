@@ -3,7 +3,7 @@
 from collections.abc import Generator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor, wait
 from itertools import chain, islice
-from typing import TypeVar, cast
+from typing import cast
 
 from archives import files, importing, reading
 from archives.importing import lookups
@@ -13,8 +13,6 @@ from common.database.transactions import atomic
 from common.errors import TooMany
 from common.storage.stored_files import open_seekable
 from common.text.storable import storable
-
-T = TypeVar("T")
 
 MAX_PROBLEMS = 5000  # per job; further problems are only counted
 _POLL_SECONDS = 0.1
@@ -58,7 +56,7 @@ def _begin(job: Job, total: int) -> None:
         Problem.objects.filter(job=job).delete()
 
 
-def _await(future: Future[T]) -> Generator[None, None, T]:
+def _await[T](future: Future[T]) -> Generator[None, None, T]:
     while not wait([future], _POLL_SECONDS).done:
         yield None
     return future.result()

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Generator
 from datetime import timedelta
-from typing import Any, TypeAlias
+from typing import Any
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -15,7 +15,7 @@ LEASE_DURATION = timedelta(seconds=15)
 
 # A job runs as a generator. After each short step it yields None, or the seconds to wait before the
 # next step.
-Steps: TypeAlias = Generator[float | None, None, None]
+type Steps = Generator[float | None]
 
 
 class LeaseLost(Exception):

@@ -3,6 +3,7 @@
 import time
 from collections.abc import Collection
 from datetime import datetime, timedelta
+from itertools import batched
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -10,7 +11,6 @@ from django.utils import timezone
 from archives import files, selectors
 from archives.models import Job
 from archives.services.starting import remove
-from common.batches import batched
 from common.ids import first_id_at
 from common.observability.metrics import ROWS_PRUNED
 from messaging import periodic

@@ -104,7 +104,7 @@ def start_import(
         stored_files.move(upload, files.upload_key(job.id))
     try:
         saved_job = _save(job)
-    except (Conflict, Invalid, TooMany):  # after other errors the row may exist
+    except Conflict, Invalid, TooMany:  # after other errors the row may exist
         files.delete_folder(job.id)
         raise
     if saved_job is not job:

@@ -174,7 +174,7 @@ class Archive:
     def _copy(self, name: str, file: IO[bytes], level: int | None = None) -> Iterator[int]:
         info = self._make_zip_info(name)
         info.file_size = file.seek(0, SEEK_END)  # decides whether it needs ZIP64
-        info._compresslevel = level  # type: ignore[attr-defined]  # public from Python 3.13
+        info.compress_level = level
         file.seek(0)
         with self._zip.open(info, "w") as entry:
             while block := file.read(MEGABYTE):

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import timedelta
+from itertools import batched
 
 from django.db import connections
 from django.utils import timezone
@@ -17,7 +18,6 @@ from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.rows.delivery import start_delivering
 from benchmarks.samples import Sample, wait_until
 from benchmarks.testbed import Testbed
-from common.batches import batched
 from common.ids import first_id_at
 from feed.handlers import BULK, SLICES
 from messaging.broker import broker

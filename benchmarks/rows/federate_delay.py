@@ -3,6 +3,7 @@
 import random
 import time
 from collections.abc import Callable
+from itertools import batched
 from pathlib import Path
 
 from django.utils import timezone
@@ -15,7 +16,6 @@ from benchmarks.http_load import post_request
 from benchmarks.push_server import HANGING_PATH
 from benchmarks.samples import CheckFailed, Sample, wait_until
 from benchmarks.testbed import Testbed
-from common.batches import batched
 from common.database.transactions import atomic, execute
 from common.ids import new_ids
 from federation.models import Delivery, Kind, Lane

@@ -1,5 +1,6 @@
 from collections.abc import Callable, Sequence
 from functools import partial
+from itertools import batched
 
 from django.conf import settings
 
@@ -10,7 +11,6 @@ from benchmarks.rows.search import count_indexed, elasticsearch_index, record_re
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.server_pids import ELASTICSEARCH, POSTGRES, REDIS
 from benchmarks.testbed import Testbed
-from common.batches import batched
 from messaging.worker import Delivery
 from search.handlers import BATCH_SIZE, WORKER
 from search.index import index

@@ -1,5 +1,6 @@
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
+from itertools import batched
 
 from django.db import connections
 from django.utils import timezone
@@ -11,7 +12,6 @@ from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.samples import CheckFailed, Sample
 from benchmarks.stopwatch import Stopwatch
 from benchmarks.testbed import Testbed
-from common.batches import batched
 from common.database.transactions import alias
 from common.ids import new_ids
 from messaging.events import TweetLiked

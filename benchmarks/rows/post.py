@@ -17,7 +17,9 @@ THREADS = 4
 
 def prepare(testbed: Testbed) -> Comparison:
     authors = testbed.social_graph.readers(AUTHOR_COUNT)
-    posts = list(map(post_request, map(token, authors), testbed.social_graph.contents))
+    posts = list(
+        map(post_request, map(token, authors), testbed.social_graph.contents, strict=False)
+    )
     delete_posts_afterwards(testbed)
     bare_tweets.make_tables(testbed, authors)
     base_url, process = testbed.web(workers=WORKERS, threads=THREADS)

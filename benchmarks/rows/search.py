@@ -2,6 +2,7 @@ import re
 import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from itertools import batched
 from typing import Any
 from unittest.mock import patch
 from urllib.parse import quote
@@ -17,7 +18,6 @@ from benchmarks.http_load import bearer, expect_ok, request
 from benchmarks.samples import CheckFailed
 from benchmarks.server_pids import ELASTICSEARCH, REDIS
 from benchmarks.testbed import Testbed
-from common.batches import batched
 from common.errors import Unavailable
 from common.resilience.backoff import waits
 from search.backends.elasticsearch import ElasticsearchIndex

@@ -13,13 +13,11 @@ Statements that are written by hand put the value and the limit into subqueries 
 then knows neither of the two, and chooses the index that yields its first row soonest.
 """
 
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import F, Lookup, QuerySet, Value
 
 from common.database.queries import Param
-
-Rows = TypeVar("Rows", bound=QuerySet[Any])
 
 
 class _EqualsAsRange(Lookup):
@@ -37,7 +35,9 @@ class _EqualsAsRange(Lookup):
         return f"{column} = %s", tuple(values)
 
 
-def by_index(rows: Rows, column: str, value: int | str | Param, order: tuple[str, ...]) -> Rows:
+def by_index[Rows: QuerySet[Any]](
+    rows: Rows, column: str, value: int | str | Param, order: tuple[str, ...]
+) -> Rows:
     """Returns the rows whose column has the value.
 
     `order` lists the column and the sort key. It must be an index's order or its exact reverse: for
@@ -47,11 +47,11 @@ def by_index(rows: Rows, column: str, value: int | str | Param, order: tuple[str
     return rows.filter(_EqualsAsRange(F(column), expression)).order_by(*order)
 
 
-def newest_of(rows: Rows, column: str, value: int | str | Param) -> Rows:
+def newest_of[Rows: QuerySet[Any]](rows: Rows, column: str, value: int | str | Param) -> Rows:
     """Returns the matching rows, newest first. It needs an index on `(column, -id)`."""
     return by_index(rows, column, value, (column, "-id"))
 
 
-def oldest_of(rows: Rows, column: str, value: int | str) -> Rows:
+def oldest_of[Rows: QuerySet[Any]](rows: Rows, column: str, value: int | str) -> Rows:
     """Returns the matching rows, oldest first. It uses the same index as `newest_of`."""
     return by_index(rows, column, value, (f"-{column}", "id"))

@@ -7,17 +7,14 @@ its leases end, and another worker takes the rows.
 from collections import Counter
 from collections.abc import Collection, Mapping
 from datetime import timedelta
-from typing import TypeVar
 
 from django.db.models import Model, QuerySet
 from django.utils import timezone
 
 from common.database.transactions import atomic
 
-Row = TypeVar("Row", bound=Model)
 
-
-def lease(
+def lease[Row: Model](
     rows: QuerySet[Row],
     *,
     service: str,
@@ -54,7 +51,7 @@ def lease(
     return leased_rows
 
 
-def lease_one(rows: QuerySet[Row], *, service: str, duration: timedelta) -> Row | None:
+def lease_one[Row: Model](rows: QuerySet[Row], *, service: str, duration: timedelta) -> Row | None:
     """Leases the row that has been due longest, in a table with one row for each owner."""
     leased_rows = lease(
         rows, service=service, limit=1, duration=duration, running=(), max_per_value={}

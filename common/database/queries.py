@@ -13,15 +13,13 @@ PostgreSQL uses one plan for all values, so a statement must suit one index: see
 import re
 from datetime import UTC, datetime
 from functools import cache, lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 import orjson
 from django.db import connections
 from django.db.models import BigIntegerField, Expression, JSONField, Model, QuerySet
 
 from common.database.transactions import alias
-
-Row = TypeVar("Row", bound=Model)
 
 # Separates the statements of one query, which only PostgreSQL can run.
 NEXT_STATEMENT = ";\n"
@@ -76,7 +74,7 @@ def fetch(
         return [tuple(map(_with_zone, row)) for row in cursor.fetchall()]
 
 
-def find_row(model: type[Row], key: int) -> Row | None:
+def find_row[Row: Model](model: type[Row], key: int) -> Row | None:
     """Reads a row by its primary key. Fields must be numbers, booleans, strings, times or JSON."""
     service = model._meta.app_label
     statement, columns = _select_row(model)

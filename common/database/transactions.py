@@ -9,15 +9,13 @@ import time
 from collections.abc import Callable, Collection, Sequence
 from contextlib import AbstractContextManager
 from itertools import chain
-from typing import Any, TypeVar
+from typing import Any
 
 from django.conf import settings
 from django.db import IntegrityError, connections, transaction
 from django.db.models import Model, QuerySet
 
 from common.ids import new_id
-
-T = TypeVar("T")
 
 _MAX_ID_ATTEMPTS = 5
 PRUNE_BATCH_SIZE = 5000  # in rows
@@ -117,7 +115,7 @@ def violates_constraint(error: IntegrityError, *names: str) -> bool:
     return any(name in str(error) for name in names)
 
 
-def with_new_id(write: Callable[[int], T], *, model: type[Model] | tuple[type[Model], ...]) -> T:
+def with_new_id[T](write: Callable[[int], T], *, model: type[Model] | tuple[type[Model], ...]) -> T:
     """Runs the transaction `write(id)`, with another new id if the first one is taken.
 
     `model` specifies the tables into which `write` may insert the id.

@@ -7,7 +7,7 @@ to page upwards, towards greater keys, so that direction does not need a second 
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from itertools import takewhile
-from typing import Protocol, TypeAlias, TypedDict, TypeVar, Unpack
+from typing import Protocol, TypedDict, Unpack
 
 from common.http.pagination import Page, read_cursor
 from common.ids import MAX_ID
@@ -19,10 +19,8 @@ class Keyed(Protocol):
         """The value by which the list is sorted and paged."""
 
 
-Row = TypeVar("Row", bound=Keyed)
-Item = TypeVar("Item")
 # `find(key, limit)` returns a list's rows after the key, or its first rows if the key is None.
-FindRows: TypeAlias = Callable[[int | None, int], Sequence[Row]]
+type FindRows[Row: Keyed] = Callable[[int | None, int], Sequence[Row]]
 
 # A page that is still short after this many queries is returned as it is, with a cursor.
 MAX_QUERIES = 8
@@ -51,7 +49,7 @@ class Bounds:
     is_upwards: bool = False  # read the rows just above `lowest`, not those below `cursor`
 
     @classmethod
-    def read(cls, **query: Unpack[BoundsQuery]) -> "Bounds":
+    def read(cls, **query: Unpack[BoundsQuery]) -> Bounds:
         lower_keys = [
             int(key) for key in (query.get("since"), query.get("after")) if key is not None
         ]
@@ -66,7 +64,7 @@ class Bounds:
         """The key after which reading begins."""
         return self.lowest if self.is_upwards else self.cursor
 
-    def apply(self, find: FindRows[Row]) -> FindRows[Row]:
+    def apply[Row: Keyed](self, find: FindRows[Row]) -> FindRows[Row]:
         """Wraps `find` so that it returns the rows within the bounds, in reading order."""
         if self.is_upwards:
             return lambda key, limit: read_upwards(find, key or 0, self.cursor or MAX_ID, limit)
@@ -74,7 +72,7 @@ class Bounds:
             return lambda key, limit: _above(find(key, limit), lowest)
         return find
 
-    def make_page(
+    def make_page[Item](
         self, keyed_items: Sequence[tuple[int, Item]], stopped_at: int | None
     ) -> Page[Item]:
         """Builds a page from keys and items in reading order.
@@ -87,7 +85,7 @@ class Bounds:
         return Page(items, stopped_at, keys[0] if keys and self.lowest is not None else None)
 
 
-def fill_page(
+def fill_page[Row: Keyed, Item](
     find: FindRows[Row],
     to_items: Callable[[Sequence[Row]], Iterable[Item | None]],
     *,
@@ -124,7 +122,9 @@ def fill_page(
     return bounds.make_page(keyed_items, last_key)
 
 
-def read_upwards(find: FindRows[Row], lowest: int, highest: int, limit: int) -> list[Row]:
+def read_upwards[Row: Keyed](
+    find: FindRows[Row], lowest: int, highest: int, limit: int
+) -> list[Row]:
     """Returns the first rows between two keys in ascending order, using a descending query.
 
     One query is enough if it returns all rows above `lowest`. Otherwise the second query starts at
@@ -156,5 +156,5 @@ def read_upwards(find: FindRows[Row], lowest: int, highest: int, limit: int) -> 
     return ascending_rows[:limit]
 
 
-def _above(rows: Sequence[Row], lowest: int) -> list[Row]:
+def _above[Row: Keyed](rows: Sequence[Row], lowest: int) -> list[Row]:
     return list(takewhile(lambda row: row.key > lowest, rows))

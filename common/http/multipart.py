@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext, suppress
 from io import BytesIO
 from threading import Lock
-from typing import Any, TypeVar
+from typing import Any
 
 from django.conf import settings
 from django.core.exceptions import SuspiciousOperation, TooManyFilesSent
@@ -30,8 +30,6 @@ from common.limits import media as limits
 from common.observability.metrics import UPLOADED_BYTES, UPLOADS_REFUSED
 from common.storage import uploads
 
-View = TypeVar("View", bound=Callable[..., Any])
-
 MULTIPART = "multipart/form-data"
 # These keys in the WSGI environment flag a multipart POST to a marked route, and a chunked body.
 IS_UPLOAD = "microblog.is_upload"
@@ -45,7 +43,9 @@ _senders: list[int] = []  # a user id for each upload that this process is recei
 _archive_bytes: dict[int, int] = {}  # the size of each arriving archive, by sender
 
 
-def takes_files(view: View, max_bytes: int = limits.MAX_VIDEO_BYTES) -> View:
+def takes_files[View: Callable[..., Any]](
+    view: View, max_bytes: int = limits.MAX_VIDEO_BYTES
+) -> View:
     """Marks a view as accepting uploads. An HTML view then finds the files in `request.FILES`."""
     vars(view)["max_body_bytes"] = max_bytes + _MAX_FIELD_BYTES
     return view
@@ -202,7 +202,7 @@ def _parse(request: HttpRequest) -> None:
         ) from None
 
 
-def _set_form_data(request: Any, fields: QueryDict, files: "MultiValueDict[str, Any]") -> None:
+def _set_form_data(request: Any, fields: QueryDict, files: MultiValueDict[str, Any]) -> None:
     """Sets the request's fields and files. Django closes the files with the response."""
     request.POST, request._files = fields, files
 
@@ -259,7 +259,7 @@ class _UnnamedFileHandler(FileUploadHandler):
     def receive_data_chunk(self, raw_data: bytes, start: int) -> None:
         self.file.write(raw_data)
 
-    def file_complete(self, file_size: int) -> "UploadedFile[bytes]":
+    def file_complete(self, file_size: int) -> UploadedFile[bytes]:
         UPLOADED_BYTES.inc(file_size)
         self.file.seek(0)
         return UploadedFile(self.file, self.file_name, self.content_type, file_size)

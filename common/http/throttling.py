@@ -225,7 +225,7 @@ def normalize_ip_address(ip_address: str) -> str:
         parsed = ipaddress.ip_address(ip_address.removesuffix("/64"))
     except ValueError:
         return f"?{ip_address[:64]}"
-    if parsed.version == 4:
+    if isinstance(parsed, ipaddress.IPv4Address):
         return str(parsed)
     if parsed.ipv4_mapped:
         return str(parsed.ipv4_mapped)

@@ -11,7 +11,7 @@ class Rate:
     seconds: int
 
     @classmethod
-    def parse(cls, text: str) -> "Rate":
+    def parse(cls, text: str) -> Rate:
         """Reads `"30/min"`. Raises `ValueError` for any other form."""
         tokens, _, period = text.partition("/")
         if not tokens.isdecimal() or int(tokens) < 1 or period not in _PERIOD_SECONDS:

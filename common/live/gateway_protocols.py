@@ -6,7 +6,7 @@ are the same as in our own protocol.
 """
 
 from collections.abc import Callable, Collection, Sequence
-from typing import NamedTuple, Protocol, TypeAlias
+from typing import NamedTuple, Protocol
 
 from django.http import HttpRequest, HttpResponseBase
 
@@ -16,7 +16,7 @@ from common.http.authentication import Session
 class Delivery(NamedTuple):
     """One of our events for one client."""
 
-    client: "Client"
+    client: Client
     name: str  # one of the event names in `common.live.log`
     data: bytes  # JSON
     topics: tuple[str, ...]  # the client's topics that match the event
@@ -47,4 +47,4 @@ class Client(Protocol):
 
 
 # Opens the connection of a signed-in client. Raises `common.errors`.
-Connect: TypeAlias = Callable[[HttpRequest, Client], HttpResponseBase]
+type Connect = Callable[[HttpRequest, Client], HttpResponseBase]

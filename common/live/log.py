@@ -16,8 +16,8 @@ from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
+from itertools import batched
 
-from common.batches import batched
 from common.errors import OUTAGES
 from common.live import keys
 from common.redis.commands import run
@@ -155,7 +155,7 @@ def decode(fields: Mapping[bytes, bytes]) -> Record:
     )
 
 
-def _little_endian(numbers: "array[int]") -> "array[int]":
+def _little_endian(numbers: array[int]) -> array[int]:
     """Swaps the bytes on a big-endian host, so that all hosts read the same log."""
     if sys.byteorder == "big":
         numbers.byteswap()

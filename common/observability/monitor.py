@@ -96,7 +96,7 @@ def share_metrics() -> Iterator[None]:
         shutil.rmtree(folder, ignore_errors=True)
 
 
-def _registry() -> "CollectorRegistry":
+def _registry() -> CollectorRegistry:
     from prometheus_client import REGISTRY, CollectorRegistry
     from prometheus_client.multiprocess import MultiProcessCollector
 

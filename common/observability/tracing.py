@@ -16,13 +16,13 @@ if TYPE_CHECKING:
     from opentelemetry.sdk.trace import SpanProcessor
     from opentelemetry.trace import Tracer
 
-_tracer: "Tracer | None" = None
+_tracer: Tracer | None = None
 _NO_SPAN: AbstractContextManager[Any] = nullcontext()
 
 HEADER = "traceparent"
 
 
-def start(processor: "SpanProcessor | None" = None) -> None:
+def start(processor: SpanProcessor | None = None) -> None:
     """Starts tracing, by default with OTLP. Call it once per process, before connections open."""
     global _tracer
     if processor is None and not settings.TRACING:
@@ -65,7 +65,7 @@ def batch(name: str, parents: Sequence[str | None]) -> AbstractContextManager[An
 
 
 @contextmanager
-def _batch(tracer: "Tracer", name: str, parents: Sequence[str]) -> Iterator[Any]:
+def _batch(tracer: Tracer, name: str, parents: Sequence[str]) -> Iterator[Any]:
     from opentelemetry.trace import Link
 
     kind = _kind("consumer")

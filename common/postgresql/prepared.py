@@ -47,7 +47,7 @@ class Connection(extensions.connection):
 
 class Cursor(extensions.cursor):
     connection: Connection
-    on_close: Callable[["Cursor"], None] | None = None  # see `common.postgresql.sharing`
+    on_close: Callable[[Cursor], None] | None = None  # see `common.postgresql.sharing`
 
     def close(self) -> None:
         super().close()
@@ -62,7 +62,7 @@ class Cursor(extensions.cursor):
             return super().execute(
                 connection.prepared.get(query) or self._prepare_all(query, vars), vars
             )
-        except (errors.FeatureNotSupported, errors.InvalidSqlStatementName):
+        except errors.FeatureNotSupported, errors.InvalidSqlStatementName:
             # A migration has changed the type of a column, or the session was reset.
             connection.may_prepare = False
             connection.prepared.clear()

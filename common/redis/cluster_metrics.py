@@ -96,7 +96,7 @@ def _measure_lag(master: Node) -> dict[str, int]:
     try:
         with single_use_client(master.url, timeout=_TIMEOUT_SECONDS) as client:
             info = client.info("replication")
-    except (redis.ConnectionError, redis.TimeoutError):
+    except redis.ConnectionError, redis.TimeoutError:
         return {}
     master_offset = int(info["master_repl_offset"])
     replicas = (info[f"slave{number}"] for number in range(int(info["connected_slaves"])))

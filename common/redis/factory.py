@@ -17,7 +17,7 @@ from redis.exceptions import RedisClusterException
 from redis.maint_notifications import MaintNotificationsConfig
 from redis.retry import Retry
 
-_clients: dict[str, "_Client"] = {}
+_clients: dict[str, _Client] = {}
 _lock = threading.Lock()
 
 
@@ -32,14 +32,14 @@ class ClusterFactory(ConnectionFactory):  # type: ignore[misc]
     def disconnect(self, connection: Any) -> None:
         connection.disconnect_connection_pools()
 
-    def _find_or_make(self, url: str) -> "_Client":
+    def _find_or_make(self, url: str) -> _Client:
         if url not in _clients:
             client = self._make(url)
             with _lock:
                 _clients.setdefault(url, client)
         return _clients[url]
 
-    def _make(self, url: str) -> "_Client":
+    def _make(self, url: str) -> _Client:
         # With the scheme rediss://, redis-py would use its own connection class instead of ours.
         parameters = self.make_connection_params(url.replace("rediss://", "redis://", 1))
         try:

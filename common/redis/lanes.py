@@ -4,15 +4,13 @@ from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 import redis
 
 from common.redis.client import Value
 from common.redis.nodes import Node
 from common.redis.replies import classify_failure
-
-T = TypeVar("T")
 
 # A command has its name, then its key. A script has its SHA-1 and number of keys in between.
 Command = tuple[Value, ...]
@@ -92,7 +90,7 @@ class Lane:
             else:
                 yield batch, batch_replies
 
-    def _attempt(self, action: Callable[[], T]) -> T | None:
+    def _attempt[T](self, action: Callable[[], T]) -> T | None:
         """Returns the action's result, or None if the connection failed.
 
         If a reused connection broke, the lane resends its windows once, because Redis may have

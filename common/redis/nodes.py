@@ -34,7 +34,7 @@ class Node:
     options: Mapping[str, Any] = field(compare=False, repr=False)
     has_replica: bool = field(default=False, compare=False)
 
-    def connection(self) -> "NodeConnection":
+    def connection(self) -> NodeConnection:
         """Returns an idle connection of this thread, for a `with` block."""
         idle_connections = _connections.idle.setdefault(self, [])
         connection = (
@@ -63,7 +63,7 @@ _connections = _Connections()
 os.register_at_fork(after_in_child=lambda: _connections.idle.clear())
 
 
-def thread_connections() -> list["NodeConnection"]:
+def thread_connections() -> list[NodeConnection]:
     """Returns this thread's idle connections, which excludes any inside a `with` block."""
     return [
         connection
@@ -75,7 +75,7 @@ def thread_connections() -> list["NodeConnection"]:
 class NodeConnection:
     """A connection to a node. After a failure, the next command reconnects."""
 
-    def __init__(self, node: Node, idle: list["NodeConnection"]) -> None:
+    def __init__(self, node: Node, idle: list[NodeConnection]) -> None:
         self.node = node
         self._idle = idle
         self.was_in_use = False  # it has received a reply since it was opened
@@ -223,7 +223,7 @@ class Cluster:
                 with self._node(address).connection() as connection:
                     connection.send(pack("CLUSTER", "SLOTS"))
                     (ranges,) = connection.receive(1)
-            except (redis.ConnectionError, redis.TimeoutError):
+            except redis.ConnectionError, redis.TimeoutError:
                 continue
             # a node that left the cluster knows no slots
             if ranges and not isinstance(ranges, redis.ResponseError):

@@ -57,7 +57,7 @@ def _send_wait(connection: NodeConnection) -> bool:
         return False
     try:
         connection.send(pack("WAIT", 1, int(_WAIT_SECONDS * 1000)))
-    except (redis.ConnectionError, redis.TimeoutError):
+    except redis.ConnectionError, redis.TimeoutError:
         return False
     return True
 
@@ -65,6 +65,6 @@ def _send_wait(connection: NodeConnection) -> bool:
 def _is_replicated(connection: NodeConnection) -> bool:
     try:
         (count,) = connection.receive(1)
-    except (redis.ConnectionError, redis.TimeoutError):
+    except redis.ConnectionError, redis.TimeoutError:
         return False
     return isinstance(count, int) and count > 0

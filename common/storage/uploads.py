@@ -47,11 +47,11 @@ _breaker = Breaker("the storage", lambda kind, _: kind.__name__ in _TIMEOUT_ERRO
 
 
 # Uploads that are not in the bucket, because this process handles them itself.
-_in_process: dict[str, "File[Any]"] = {}
+_in_process: dict[str, File[Any]] = {}
 
 
 @contextmanager
-def stored(file: "File[Any]", *, is_archive: bool = False) -> Iterator[str]:
+def stored(file: File[Any], *, is_archive: bool = False) -> Iterator[str]:
     """Stores the file and yields its key. Deletes the file if the block raises."""
     is_bucket = not isinstance(default_storage, FileSystemStorage)
     is_final = is_bucket and is_archive  # a bucket can't rename
@@ -74,7 +74,7 @@ def stored(file: "File[Any]", *, is_archive: bool = False) -> Iterator[str]:
         _in_process.pop(key, None)
 
 
-def find_in_process(key: str) -> "File[Any] | None":
+def find_in_process(key: str) -> File[Any] | None:
     """Returns the upload, if it is in this process and not in the storage."""
     return _in_process.get(key)
 
@@ -85,7 +85,7 @@ def ensure_stored(key: str) -> None:
         _save(key, file)
 
 
-def _save(key: str, file: "File[Any]") -> None:
+def _save(key: str, file: File[Any]) -> None:
     with storage_access():
         # The wrapper keeps the client's file name and content type out of S3's metadata.
         default_storage.save(key, File(file))

@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache, partial
 from html import escape
-from typing import Any, TypeAlias
+from typing import Any
 from urllib.parse import quote
 
 import orjson
@@ -22,7 +22,7 @@ _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
 _EMPTY_LINES = re.compile(r"\n{2,}")
 
 # The start and end of a link in its text, and the function that renders it.
-_Link: TypeAlias = tuple[int, int, Callable[[str, str], str]]
+type _Link = tuple[int, int, Callable[[str, str], str]]
 
 
 def render_content(text: str, entities: Mapping[str, Any], site: str) -> str:

@@ -1,7 +1,5 @@
 """`python -m deploy.hosts`: the command line of `make hosts`."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from pathlib import Path

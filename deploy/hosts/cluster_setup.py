@@ -3,8 +3,6 @@
 `python -m deploy.hosts.cluster_setup` runs inside the namespaces, where it can reach the hosts.
 """
 
-from __future__ import annotations
-
 import sys
 from contextlib import suppress
 

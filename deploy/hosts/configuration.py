@@ -1,7 +1,5 @@
 """Generates the test hosts' secrets, and writes their configuration from the operators' files."""
 
-from __future__ import annotations
-
 import json
 import secrets
 from pathlib import Path

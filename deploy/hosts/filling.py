@@ -3,8 +3,6 @@
 `python3 -m deploy.hosts.filling FOLDER` takes the values from the environment.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import re

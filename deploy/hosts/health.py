@@ -3,8 +3,6 @@
 It works only in the network namespaces in which `make hosts` simulates three hosts.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterable
 from functools import partial

@@ -1,7 +1,5 @@
 """The commands of `python -m deploy.hosts`: start, stop and run."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal

@@ -1,7 +1,5 @@
 """Boots a simulated host, and runs the site's commands on it. supervisord replaces systemd."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

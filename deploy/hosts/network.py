@@ -4,8 +4,6 @@ The bridge is in a fourth namespace, with the S3 server and the clients. Nothing
 machine's own network, and no namespace has a route to it.
 """
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -3,8 +3,6 @@
 They use the same configuration files as a real installation. Only their folders are overridden.
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 import shutil

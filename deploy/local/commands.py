@@ -1,7 +1,5 @@
 """Runs another program to completion."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

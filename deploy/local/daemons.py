@@ -1,7 +1,5 @@
 """Processes that outlive the script that starts them. A PID file lets a later run find them."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal
@@ -69,7 +67,7 @@ def _read_state_and_start(pid: int) -> tuple[str, str]:
         return _read_from_ps(pid)
     try:
         fields = (PROC / f"{pid}/stat").read_text().rpartition(")")[2].split()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return "", ""
     boot = (PROC / "sys/kernel/random/boot_id").read_text().strip()
     started_at_tick = fields[19]
@@ -135,6 +133,6 @@ def find_by_pid_file(pid_file: Path) -> Process | None:
     try:
         fields = json.loads(pid_file.read_text())
         process = Process(pid=int(fields["pid"]), identity=str(fields["identity"]))
-    except (FileNotFoundError, ValueError, KeyError, TypeError):
+    except FileNotFoundError, ValueError, KeyError, TypeError:
         return None
     return process if process.is_alive() else None

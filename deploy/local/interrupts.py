@@ -1,7 +1,5 @@
 """Turns termination signals into an exception, so that cleanup code runs."""
 
-from __future__ import annotations
-
 import signal
 from collections.abc import Iterator
 from contextlib import contextmanager

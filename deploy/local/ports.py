@@ -1,7 +1,5 @@
 """Finds free TCP ports, and the process that listens on a taken port."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from collections.abc import Iterator

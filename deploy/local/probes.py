@@ -17,7 +17,7 @@ def responds(url: str) -> bool:
             connection.request("GET", parts._replace(scheme="", netloc="").geturl())
             response = connection.getresponse()
             response.read()
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             return False
     return HTTPStatus.OK <= response.status < HTTPStatus.MULTIPLE_CHOICES
 

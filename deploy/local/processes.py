@@ -86,9 +86,8 @@ class Process:
     def paused(self) -> Iterator[None]:
         """Stops the process with SIGSTOP for the duration of the block."""
         self._process.send_signal(signal.SIGSTOP)
-        if hasattr(os, "waitid"):  # macOS has it since Python 3.13
-            # Wait until all threads have stopped. WNOWAIT avoids reaping the process.
-            os.waitid(os.P_PID, self._process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+        # Wait until all threads have stopped. WNOWAIT avoids reaping the process.
+        os.waitid(os.P_PID, self._process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
         try:
             yield
         finally:

@@ -1,7 +1,5 @@
 """`python3 -m deploy.services`: the command line of `make services`."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Callable

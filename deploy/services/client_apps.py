@@ -1,7 +1,5 @@
 """Downloads the third-party clients, ActivityPub peers and OpenID provider that tests run."""
 
-from __future__ import annotations
-
 import shutil
 import sys
 import tarfile

@@ -1,7 +1,5 @@
 """Runs the four test servers with Docker Compose."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from pathlib import Path
@@ -23,7 +21,7 @@ def _succeeds(command: list[str]) -> bool:
         result = subprocess.run(
             command, stdin=subprocess.DEVNULL, capture_output=True, timeout=20, check=False
         )
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return False
     return result.returncode == 0
 

@@ -1,7 +1,5 @@
 """Installs packages of conda-forge, for programs that Debian lacks."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 from tempfile import TemporaryDirectory

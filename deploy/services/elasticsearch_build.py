@@ -1,7 +1,5 @@
 """Builds Elasticsearch from the jars in Maven Central, because Debian has no package of it."""
 
-from __future__ import annotations
-
 import shutil
 from tempfile import TemporaryDirectory
 

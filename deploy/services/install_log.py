@@ -1,7 +1,5 @@
 """Runs the commands of an installation, with their output in one log."""
 
-from __future__ import annotations
-
 import os
 import shlex
 import subprocess

@@ -1,7 +1,5 @@
 """Downloads missing programs without root. On a terminal, it asks for confirmation first."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The commands and variables that run RabbitMQ and Elasticsearch with all files in one folder."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Mapping
 from pathlib import Path

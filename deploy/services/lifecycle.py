@@ -1,7 +1,5 @@
 """Starts, stops and installs the servers for `python3 -m deploy.services` and `make test`."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import time

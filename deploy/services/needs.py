@@ -1,7 +1,5 @@
 """The servers and the other programs that the tests need."""
 
-from __future__ import annotations
-
 import os
 from dataclasses import dataclass
 

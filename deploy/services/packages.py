@@ -4,8 +4,6 @@ apt uses its own copy of the package lists. It still verifies signatures, and it
 dependencies that the system lacks.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from contextlib import suppress

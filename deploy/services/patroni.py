@@ -3,8 +3,6 @@
 Debian 12 has Patroni 3.0.2, which loses writes: see docs/operations/several-hosts.md.
 """
 
-from __future__ import annotations
-
 import shlex
 import sys
 from collections.abc import Iterable

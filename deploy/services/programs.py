@@ -3,8 +3,6 @@
 A program is looked up on PATH, then in the system's other folders, and then in the user's cache.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import platform

@@ -4,8 +4,6 @@ Debian 12 has version 3.10, which may not recover from a network partition.
 See docs/operations/several-hosts.md.
 """
 
-from __future__ import annotations
-
 import shlex
 import shutil
 

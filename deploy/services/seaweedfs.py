@@ -1,7 +1,5 @@
 """The options of SeaweedFS, the S3 server of tests and `make hosts`."""
 
-from __future__ import annotations
-
 
 def list_options(address: str) -> list[str]:
     """Returns options for an S3 server that has its data and `s3.json` in the current folder."""

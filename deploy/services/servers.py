@@ -4,8 +4,6 @@ They listen on loopback only and use ports, names and folders of their own, so t
 clash with the machine's other servers.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import http.client
@@ -372,7 +370,7 @@ def _responds_ok(port: int, path: str, *, headers: dict[str, str] | None = None)
     try:
         connection.request("GET", path, headers=headers or {})
         return connection.getresponse().status == HTTPStatus.OK
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return False
     finally:
         connection.close()

@@ -4,8 +4,6 @@ The packages' maintainer scripts do not run, so no systemd unit, user or daemon 
 download's folder has the packages' files in `root/`, and a wrapper for each program in `bin/`.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re

@@ -1,7 +1,5 @@
 """`python -m deploy.stack`: the command line of `make stack`."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Sequence

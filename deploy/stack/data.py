@@ -1,7 +1,5 @@
 """Creates and drops the stack's databases, virtual host, index and Redis database."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterator
 from contextlib import closing, contextmanager

@@ -3,8 +3,6 @@
 Secrets are generated at the first start and kept in the stack's folder.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import sys

@@ -1,7 +1,5 @@
 """The commands of `python -m deploy.stack`: start, stop, restart, status, logs and forget."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,7 +1,5 @@
 """Configures PgBouncer in transaction mode, so that many processes share a few connections."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

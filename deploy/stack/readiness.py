@@ -1,7 +1,5 @@
 """Checks whether a program of the stack is ready."""
 
-from __future__ import annotations
-
 import csv
 import socket
 from collections.abc import Callable

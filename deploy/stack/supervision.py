@@ -5,8 +5,6 @@ immediate. Otherwise it follows a pause that grows by a second each time. On shu
 sends SIGTERM to all programs but PgBouncer, then to PgBouncer, and SIGKILL after 25 s.
 """
 
-from __future__ import annotations
-
 import configparser
 import json
 import os

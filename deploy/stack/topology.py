@@ -3,8 +3,6 @@
 HAProxy's configuration for a topology is `one.cfg` or `services.cfg`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 

@@ -303,5 +303,5 @@ def _read_time(document: Json, name: str) -> int:
     try:
         moment = datetime.fromisoformat(get_text(document, name))
         return to_ms(moment if moment.tzinfo else moment.replace(tzinfo=UTC))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return 0

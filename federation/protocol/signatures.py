@@ -77,7 +77,7 @@ def find_public_key(pem: str) -> rsa.RSAPublicKey | None:
     """Returns None unless the text is an RSA key of a usual size."""
     try:
         key = serialization.load_pem_public_key(pem.encode())
-    except (ValueError, UnsupportedAlgorithm):
+    except ValueError, UnsupportedAlgorithm:
         return None
     if isinstance(key, rsa.RSAPublicKey) and MIN_KEY_BITS <= key.key_size <= MAX_KEY_BITS:
         return key
@@ -121,7 +121,7 @@ def read(request: Request) -> Signature:
         signature = reader(request._replace(headers=headers))
     except BadSignature:
         raise
-    except (KeyError, ValueError, OverflowError):
+    except KeyError, ValueError, OverflowError:
         raise BadSignature("the signature is malformed, or a signed header is missing") from None
     if not MIN_KEY_BITS <= 8 * len(signature.value) <= MAX_KEY_BITS:
         raise BadSignature("the key must be an RSA key of 1,024 to 8,192 bits")

@@ -2,14 +2,13 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
-from itertools import chain
+from itertools import batched, chain
 from typing import Any, NamedTuple
 
 from django.conf import settings
 from django.db.models import Count, Value
 from django.db.models.functions import StrIndex, Substr
 
-from common.batches import batched
 from common.database.queries import fetch
 from common.database.transactions import execute_with_values
 from federation import permissions

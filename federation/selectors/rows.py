@@ -3,21 +3,20 @@
 import json
 from datetime import datetime
 from functools import cache
-from typing import TypeVar
 
 from django.db.models import JSONField, Model
 
 from common.database.queries import fetch
 from common.database.transactions import alias
 
-Row = TypeVar("Row", bound=Model)
 
-
-def find_first(model: type[Row], condition: str, **values: int | str | datetime) -> Row | None:
+def find_first[Row: Model](
+    model: type[Row], condition: str, **values: int | str | datetime
+) -> Row | None:
     return next(iter(find_all(model, f"{condition} LIMIT 1", **values)), None)
 
 
-def find_all(
+def find_all[Row: Model](
     model: type[Row], condition: str, **values: int | str | datetime | list[int]
 ) -> list[Row]:
     """Runs a prepared statement. `condition` is the constant SQL after its `WHERE`."""

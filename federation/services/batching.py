@@ -3,14 +3,11 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from concurrent.futures import Future
-from typing import Any, TypeVar
+from itertools import batched
+from typing import Any
 
-from common.batches import batched
 from common.errors import OUTAGES, Unavailable
 from federation.services.fetching import Task
-
-Argument = TypeVar("Argument")
-Result = TypeVar("Result")
 
 BATCH_SIZE = 50
 
@@ -23,7 +20,7 @@ class Call(Future[Any]):
         self.function, self.argument = function, argument
 
 
-def call(
+def call[Argument, Result](
     function: Callable[[Sequence[Argument]], Sequence[Result]], argument: Argument
 ) -> Task[Result]:
     """Returns the argument's result. `function` is idempotent, and returns its results in order."""

@@ -9,7 +9,7 @@ import time
 from collections.abc import Generator, Iterable
 from concurrent.futures import Future
 from contextlib import suppress
-from typing import Any, TypeAlias, TypeVar
+from typing import Any
 
 from django.conf import settings
 
@@ -26,8 +26,7 @@ from federation.services import keys
 from grpc_services.clients.remote_people import MAX_AVATAR_BYTES
 from hydration.shapes import Json
 
-T = TypeVar("T")
-Task: TypeAlias = Generator[Future[Any] | None, None, T]
+type Task[T] = Generator[Future[Any] | None, None, T]
 
 MAX_REQUESTS = 50
 MAX_REDIRECTS = 3
@@ -127,7 +126,7 @@ class Fetcher:
         url = f"https://{host}/.well-known/host-meta"
         try:
             _, response = yield from self._get(url, _ACCEPT_XRD, _MAX_HOST_META_BYTES)
-        except (Dropped, UrlFailed):
+        except Dropped, UrlFailed:
             return None
         return uris.find_url(host_meta.find_webfinger_url(response.body, resource))
 

@@ -88,7 +88,7 @@ def _run(job: Job) -> None:
 
 
 @cache
-def _get_runner(job: Job) -> "Runner[Any] | Sender":
+def _get_runner(job: Job) -> Runner[Any] | Sender:
     """Returns the job's runner. The imports are lazy, so a site without peers loads no aiohttp."""
     from common.outgoing.client import Client
     from federation.services.delivery.sender import Sender

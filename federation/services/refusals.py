@@ -1,11 +1,11 @@
 """Counts dropped activities by host and reason, for the admin and the metrics."""
 
 from collections.abc import Mapping
+from itertools import batched
 
 from django.db import connections
 from django.utils import timezone
 
-from common.batches import batched
 from common.database.queries import fetch
 from common.database.transactions import alias, execute
 from common.observability.metrics import FEDERATION_ACTIVITIES

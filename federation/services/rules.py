@@ -1,11 +1,11 @@
 """Changes the rules for domains. Requests obey at once, and accounts follow in the background."""
 
 from collections.abc import Iterable, Sequence
+from itertools import batched
 
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from common.batches import batched
 from common.database.transactions import atomic, lock
 from common.ids import new_id
 from common.languages import in_english

@@ -6,7 +6,7 @@ from concurrent.futures import FIRST_COMPLETED, Future, wait
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from django.utils import timezone
 
@@ -22,7 +22,6 @@ from federation.services.lanes import Leases
 
 log = logging.getLogger(__name__)
 
-Row = TypeVar("Row", bound=Waiting)
 
 _WAIT_SECONDS = 0.1  # how long it waits for a response before it looks for new work
 _OUTAGE_PAUSE = timedelta(seconds=5)
@@ -44,7 +43,7 @@ class PostponedUntil(Postponed):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Work(Generic[Row]):
+class Work[Row: Waiting]:
     job: Job
     model: type[Row]
     # It is called until it has deleted or postponed the row, or raises an exception.
@@ -56,7 +55,7 @@ class Work(Generic[Row]):
     is_counted: bool = False  # the admin and the metric of activities count its failures
 
 
-class Runner(Generic[Row]):
+class Runner[Row: Waiting]:
     """One thread calls `step` repeatedly, and requests continue between the calls."""
 
     def __init__(self, work: Work[Row], client: outgoing.Client) -> None:

@@ -3,7 +3,6 @@
 import logging
 from collections.abc import Callable, Sequence
 from functools import partial, wraps
-from typing import TypeAlias
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse, JsonResponse
@@ -26,7 +25,7 @@ from hydration.shapes import Json
 
 log = logging.getLogger(__name__)
 
-View: TypeAlias = Callable[..., HttpResponse]
+type View = Callable[..., HttpResponse]
 
 _RETRY_AFTER_SECONDS = 60
 

@@ -9,11 +9,11 @@ followers.
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import batched
 from typing import TypeGuard
 
 from django.utils import timezone
 
-from common.batches import batched
 from common.http.pagination import Page
 from feed.fanout import recipients
 from feed.repair import expected

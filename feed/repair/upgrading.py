@@ -4,7 +4,8 @@ Those versions did not push the entries of the authors in the hash `pulled`: rea
 in from separate per-author lists. So the timelines of their followers lack entries.
 """
 
-from common.batches import batched
+from itertools import batched
+
 from common.redis.client import redis_client
 from common.redis.commands import run, run_all
 from feed.announcing import announce_changed

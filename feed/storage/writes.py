@@ -7,13 +7,11 @@ nothing. Changes of many lists are pipelined to the nodes that hold them (`commo
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import chain
-from typing import TypeVar
+from itertools import batched, chain
 
 import redis
 from django.conf import settings
 
-from common.batches import batched
 from common.errors import NodeDown
 from common.observability import tracing
 from common.redis.commands import Keys, by_node, exchange, reply_or_none, run_all
@@ -33,8 +31,6 @@ _CALL_BATCH_SIZE = 2000
 # `push` keeps the deliveries to this many users in memory, then checks for unfollows and continues.
 MAX_USERS_PER_PUSH = 1_000_000
 _INSERT_BATCH_SIZE = 100  # deliveries that are inserted together
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -262,7 +258,7 @@ def _change_all(change: Script, calls: Iterable[tuple[Sequence[str], Sequence[in
     return _change_each(run_batch, batched(calls, _CALL_BATCH_SIZE))
 
 
-def _change_each(change: Callable[[T], int], batches: Iterable[T]) -> int:
+def _change_each[T](change: Callable[[T], int], batches: Iterable[T]) -> int:
     """Calls `change` for each batch, and sums the results.
 
     `NodeDown` is raised only after the last batch, because later batches may go to healthy nodes.

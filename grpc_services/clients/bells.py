@@ -21,4 +21,4 @@ def list_bells(author_ids: Collection[int], *, after_id: int = 0) -> list[Bell]:
         return []
     request = pb.GetBellsReq(user_ids=map(str, author_ids), cursor=after_id)
     response = call(accounts.stub().GetBells, request, accounts.SERVICE)
-    return list(map(Bell, response.user_ids, response.follower_ids))
+    return list(map(Bell, response.user_ids, response.follower_ids, strict=True))

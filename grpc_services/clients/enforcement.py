@@ -6,10 +6,10 @@ therefore be repeated or arrive out of order, and lifting one action does not af
 
 from collections.abc import Collection
 from dataclasses import dataclass
+from itertools import batched
 
 from django.conf import settings
 
-from common.batches import batched
 from common.fediverse.handles import is_handle
 from grpc_services.clients import accounts, media, tweets
 from grpc_services.clients.calls import MAX_IDS, call, call_batches

@@ -20,7 +20,7 @@ rows alone decide whether an upload is in use, so a crash at any step leaves not
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields
 from functools import cache
-from typing import Any, Literal, TypeAlias
+from typing import Any, Literal
 
 import orjson
 
@@ -32,7 +32,7 @@ from grpc_services.generated.media_service_pb2_grpc import MediaStub
 
 SERVICE = "media"
 
-Purpose: TypeAlias = Literal["tweet", "avatar", "header"]
+type Purpose = Literal["tweet", "avatar", "header"]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,8 +3,8 @@
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from functools import cache
+from itertools import batched
 
-from common.batches import batched
 from grpc_services.channels import channel
 from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import moderation_service_pb2 as pb

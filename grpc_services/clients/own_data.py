@@ -1,7 +1,7 @@
 """Reads a user's own rows from each service, for a data export."""
 
 from collections.abc import Iterable
-from typing import Any, TypeAlias
+from typing import Any
 
 import orjson
 from django.conf import settings
@@ -15,7 +15,7 @@ from grpc_services.generated.own_data_pb2 import OwnDataReq, OwnDataRes
 from grpc_services.generated.user_service_pb2 import CheckPasswordReq, GetSiteNameReq
 
 # A line of the archive. The service that owns the row decides its fields.
-Row: TypeAlias = dict[str, Any]
+type Row = dict[str, Any]
 
 _CLIENTS = {
     "accounts": accounts,

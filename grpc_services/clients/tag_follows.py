@@ -1,8 +1,8 @@
 """Asks the accounts service who follows which hashtags."""
 
 from collections.abc import Collection
+from itertools import batched
 
-from common.batches import batched
 from common.http.pagination import Page
 from common.ids import MAX_ID
 from grpc_services.clients.accounts import MAX_FOLLOWER_IDS, MAX_TAGS, SERVICE, stub

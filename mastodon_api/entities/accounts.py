@@ -1,6 +1,6 @@
 """Accounts and relationships."""
 
-from typing import Literal, NotRequired, TypeAlias, TypedDict
+from typing import Literal, NotRequired, TypedDict
 
 from django.conf import settings
 
@@ -11,8 +11,8 @@ from mastodon_api.names import QUOTE_POLICIES
 from operations.json_types import User
 
 # An empty list, for features that this server lacks, such as custom emojis.
-EmptyList: TypeAlias = list[None]
-Visibility: TypeAlias = Literal["public", "unlisted", "private", "direct"]
+EmptyList = list[None]
+Visibility = Literal["public", "unlisted", "private", "direct"]
 
 # Maps our visibilities to Mastodon's.
 VISIBILITIES: dict[str, Visibility] = {

@@ -52,7 +52,7 @@ class Poll(TypedDict):
 
 class Quote(TypedDict):
     state: Literal["accepted", "deleted", "revoked"]
-    quoted_status: NotRequired["Status | None"]
+    quoted_status: NotRequired[Status | None]
     quoted_status_id: NotRequired[str]  # replaces `quoted_status` in a nested quote
 
 
@@ -79,7 +79,7 @@ class Status(TypedDict):
     favourites_count: int
     quotes_count: int
     content: str
-    reblog: "Status | None"
+    reblog: Status | None
     application: None
     account: Account
     media_attachments: list[MediaAttachment]

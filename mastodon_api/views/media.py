@@ -50,7 +50,7 @@ def update(call: Call, id: str) -> MediaAttachment:
     )
 
 
-def store(file: "File[bytes]", name: str, **options: str | None) -> Upload:
+def store(file: File[bytes], name: str, **options: str | None) -> Upload:
     """Uploads the file. If it is refused, the error refers to the parameter `name`."""
     try:
         with uploads.stored(file) as key:

@@ -88,7 +88,7 @@ def read_time(params: Params) -> str:
     try:
         moment = datetime.fromisoformat(params.required("scheduled_at"))
         return format_time(moment if moment.tzinfo else moment.replace(tzinfo=UTC))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise Invalid("Record invalid") from None  # Mastodon's words, which clients compare
 
 

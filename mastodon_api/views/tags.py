@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from functools import partial
-from typing import NotRequired, TypedDict, TypeVar
+from typing import NotRequired, TypedDict
 
 from accounts import operations as accounts
 from common.errors import Unavailable, no_such
@@ -19,8 +19,6 @@ from mastodon_api.endpoints import ANY_SCOPE, Call, endpoint
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import PageSizes, read_limit
 from tweets import operations as tweets
-
-T = TypeVar("T")
 
 
 class TagHistory(TypedDict):
@@ -169,7 +167,7 @@ def _serialize_within_scope(call: Call, names: Collection[str]) -> list[Tag]:
     return tags
 
 
-def _find(tags: list[T], is_wanted: Callable[[T], bool]) -> T:
+def _find[T](tags: list[T], is_wanted: Callable[[T], bool]) -> T:
     if (tag := next(filter(is_wanted, tags), None)) is None:
         raise no_such("featured hashtag")
     return tag

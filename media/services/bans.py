@@ -5,10 +5,10 @@ A ban identifies a file by its digest, so it does not recognize a copy that was 
 
 from collections.abc import Collection, Sequence
 from contextlib import suppress
+from itertools import batched
 
 from django.db.models import Q, QuerySet
 
-from common.batches import batched
 from common.database.transactions import atomic
 from common.storage.checksums import hash_file
 from grpc_services.domain.link_previews import key_of

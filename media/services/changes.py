@@ -2,12 +2,12 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
+from itertools import batched
 from typing import Any
 
 from django.db.models import F, QuerySet
 from django.utils import timezone
 
-from common.batches import batched
 from common.database.transactions import atomic
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.contacts import has_block

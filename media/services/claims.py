@@ -2,12 +2,12 @@
 
 from collections.abc import Collection, Sequence
 from datetime import timedelta
+from itertools import batched
 
 from django.db.models import Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from common.batches import batched
 from common.database.transactions import atomic
 from common.errors import Invalid
 from common.limits.media import MAX_PER_TWEET

@@ -96,7 +96,7 @@ def encode(media: Media) -> None:
         )
     except processing.Interrupted:
         raise  # it counts as an attempt, so that no video occupies a slow worker for ever
-    except (Unavailable, processing.Busy):
+    except Unavailable, processing.Busy:
         in_progress(media).update(attempts=F("attempts") - 1)  # an outage is not the video's fault
         raise
     if in_progress(media).update(upload_key="", due_at=None, **values):

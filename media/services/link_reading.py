@@ -6,7 +6,6 @@ from collections.abc import Generator, Iterator, Mapping
 from concurrent.futures import Future
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import TypeAlias, TypeVar
 from urllib.parse import quote, unquote, urldefrag, urljoin, urlsplit
 
 from django.conf import settings
@@ -45,9 +44,8 @@ _OEMBED_SIZE_LIMITS = dict.fromkeys(
     ("application/json", "application/json+oembed", "text/json"), MAX_OEMBED_BYTES
 )
 
-T = TypeVar("T")
 # A fetch is a generator, which yields each download's future and is resumed when that is done.
-Steps: TypeAlias = Generator[Future[outgoing.Download], None, T]
+type Steps[T] = Generator[Future[outgoing.Download], None, T]
 
 
 class LinkReader:

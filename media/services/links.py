@@ -7,6 +7,7 @@ preview. So a new use either sees the finished preview, or is seen by the worker
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime, timedelta
+from itertools import batched
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -14,7 +15,6 @@ from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from common.batches import batched
 from common.database.transactions import atomic
 from common.errors import TooMany
 from common.observability.metrics import LINK_FETCHES, ROWS_PRUNED
@@ -267,12 +267,7 @@ def prune_previews() -> None:
         lock_previews(ids)
         candidates = LinkPreview.objects.filter(id__in=ids)
         unused_previews = candidates.filter(uses=None)
-        remove(
-            Media.objects.filter(
-                id__in=list(
-                    unused_previews.exclude(picture_id=None).values_list("picture_id", flat=True)
-                )
-            )
-        )
+        picture_ids = unused_previews.values_list("picture_id", flat=True)
+        remove(Media.objects.filter(id__in=[id for id in picture_ids if id is not None]))
         ROWS_PRUNED.labels("link_previews").inc(unused_previews.delete()[0])
         candidates.filter(released_at__lt=now - PREVIEW_TTL).update(released_at=None)

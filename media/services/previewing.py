@@ -21,7 +21,7 @@ def fetch_previews() -> bool:
 
 
 @cache
-def _fetcher() -> "Fetcher":
+def _fetcher() -> Fetcher:
     """Returns this process's fetcher. It is imported late, because aiohttp is slow to import."""
     from common.outgoing.client import Client
     from media.services.link_fetcher import Fetcher

@@ -3,12 +3,11 @@
 import time
 from collections.abc import Collection
 from datetime import datetime, timedelta
-from itertools import islice
+from itertools import batched, islice
 
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from common.batches import batched
 from common.limits.media import UNUSED_HOURS
 from common.observability.metrics import ROWS_PRUNED
 from common.storage import uploads

@@ -6,11 +6,11 @@ renamed.
 
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
+from itertools import batched
 
 from django.db.models import Q
 from django.utils import timezone
 
-from common.batches import batched
 from common.database.index_order import newest_of
 from common.database.transactions import execute_with_values
 from common.errors import Unavailable

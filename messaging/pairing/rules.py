@@ -38,7 +38,7 @@ class Sample:
     known_count: int = 0
     unknown_count: int = 0
 
-    def __add__(self, other: "Sample") -> "Sample":
+    def __add__(self, other: Sample) -> Sample:
         return Sample(
             self.known_count + other.known_count, self.unknown_count + other.unknown_count
         )

@@ -45,7 +45,7 @@ class StateFilter(admin.SimpleListFilter):
     parameter_name = "state"
 
     def lookups(
-        self, request: HttpRequest, model_admin: "admin.ModelAdmin[Case]"
+        self, request: HttpRequest, model_admin: admin.ModelAdmin[Case]
     ) -> Sequence[tuple[str, str]]:
         return [(_WITH_APPEAL, _("With an appeal")), ("closed", pgettext("cases", "Closed"))]
 

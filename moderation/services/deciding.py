@@ -2,11 +2,11 @@
 
 from collections.abc import Collection
 from datetime import datetime, timedelta
+from itertools import batched
 
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from common.batches import batched
 from common.database.transactions import atomic
 from common.errors import Conflict, no_such
 from common.ids import MAX_ID, new_id

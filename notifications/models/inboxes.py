@@ -46,7 +46,7 @@ Verdict = Literal["show", "hold", "drop"]
 
 
 class InboxQuerySet(models.QuerySet["Inbox"]):
-    def lock(self, user_ids: Collection[int]) -> "dict[int, Inbox]":
+    def lock(self, user_ids: Collection[int]) -> dict[int, Inbox]:
         """Returns the existing inboxes, locked until the transaction ends.
 
         All callers lock in the same order, so they cannot deadlock. It is raw SQL because it runs

@@ -13,11 +13,11 @@ in a new millisecond.
 
 from collections.abc import Collection, Iterable
 from functools import reduce
+from itertools import batched
 from operator import or_
 
 from django.db.models import Q, QuerySet
 
-from common.batches import batched
 from common.database.transactions import atomic, execute_with_values
 from common.ids import MAX_ID, RANDOM_BITS
 from notifications.models import Inbox, Notification

@@ -3,13 +3,13 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Set
 from datetime import timedelta
+from itertools import batched
 from typing import NamedTuple
 
 from django.conf import settings
 from django.db import connections
 from django.utils import timezone
 
-from common.batches import batched
 from common.database.leasing import lease
 from common.database.transactions import alias, execute_with_values
 from grpc_services.clients import accounts

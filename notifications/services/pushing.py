@@ -21,7 +21,7 @@ def send_pushes() -> bool:
 
 
 @cache
-def _sender() -> "Sender":
+def _sender() -> Sender:
     """Returns the process's sender.
 
     The imports are lazy, because loading aiohttp would slow the start of sites without

@@ -2,10 +2,10 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from itertools import batched
 
 from django.db.models import Exists, F, OuterRef, QuerySet
 
-from common.batches import batched
 from common.database.single_rows import execute_prepared
 from common.database.transactions import atomic, execute_with_values
 from common.ids import new_id, new_ids

@@ -1,10 +1,10 @@
 """Compares both indexes with the existing tweets and with the visibility of their authors."""
 
 from collections.abc import Collection, Iterator, Sequence
+from itertools import batched
 
 from django.utils import timezone
 
-from common.batches import batched
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import PUBLIC

@@ -11,11 +11,11 @@ it is filled.
 
 import logging
 from datetime import datetime, timedelta
+from itertools import batched
 
 from django.core.cache import cache
 from django.utils import timezone
 
-from common.batches import batched
 from common.errors import Unavailable
 from common.ids import created_at, first_id_at
 from common.observability.metrics import SITE_MISMATCHES

@@ -4,11 +4,10 @@ An index without a site id is given this site's id, unless its documents evident
 site. Documents that other programs wrote are ignored. A missing index is not created.
 """
 
-from itertools import islice
+from itertools import batched, islice
 
 from django.conf import settings
 
-from common.batches import batched
 from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
 from messaging.pairing.rules import SAMPLE_SIZE, Mismatch, Sample, Site, belongs_to_site

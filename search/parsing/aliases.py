@@ -40,6 +40,6 @@ def _find_expansion(match: re.Match[str]) -> str | None:
         try:
             day = read_day(match["day"])
             return f"(since:{day} until:{day + timedelta(days=1)})"
-        except (ValueError, OverflowError):  # not a valid date
+        except ValueError, OverflowError:  # not a valid date
             return None
     return None

@@ -7,7 +7,6 @@ a neighbour is a word. An unmatched bracket, such as in a smiley, is ignored.
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import TypeAlias
 
 from django.utils.translation import gettext as _
 
@@ -28,13 +27,13 @@ _UNSPACED_OR_PATTERN = re.compile(r"\)OR(?=-?\()")
 class Choice:
     """A tweet must match all nodes of one alternative. A negated choice excludes such tweets."""
 
-    alternatives: tuple[tuple["Node", ...], ...]
+    alternatives: tuple[tuple[Node, ...], ...]
     is_negated: bool = False
 
 
-Node: TypeAlias = Term | Choice
+type Node = Term | Choice
 # A term, or the content of a pair of brackets.
-_Item: TypeAlias = tuple[Node, ...]
+type _Item = tuple[Node, ...]
 _OR: _Item = (Term("OR", is_negated=False),)
 
 

@@ -83,7 +83,7 @@ def _read_operator(text: str) -> tuple[str, str]:
             return "since", str(read_day(match[operator]) + timedelta(days=1))
         if operator in ("since", "until"):
             return operator, str(read_day(match[operator]))
-    except (ValueError, OverflowError):  # not a valid date
+    except ValueError, OverflowError:  # not a valid date
         return "", ""
     value = match[operator].lower()
     return operator, "link" if (operator, value) == ("has", "embed") else value

@@ -53,7 +53,7 @@ class Filter:
 class Condition:
     """Matches if any of the queries does or, if negated, none. It does not affect the score."""
 
-    alternatives: tuple["Query", ...]
+    alternatives: tuple[Query, ...]
     is_negated: bool = False
 
 
@@ -63,8 +63,8 @@ class Query:
     phrases: tuple[Phrase, ...]
     hashtags: tuple[str, ...]  # folded, without #
     # The queries in `either` and `without` have no operators.
-    either: tuple[tuple["Query", ...], ...] = ()  # a tweet must match one query of each group
-    without: tuple["Query", ...] = ()  # excludes tweets that match any of these queries
+    either: tuple[tuple[Query, ...], ...] = ()  # a tweet must match one query of each group
+    without: tuple[Query, ...] = ()  # excludes tweets that match any of these queries
     filters: tuple[Filter, ...] = ()
     conditions: tuple[Condition, ...] = ()
     since_ms: int | None = None  # included

@@ -53,7 +53,7 @@ def test_every_answer_is_as_described(
         session = httpx.post(f"{unlimited.address}/users/login", json=ALICE, timeout=30).json()
         options += ["--header", f"Authorization: Bearer {session['token']}"]
 
-    # One worker: generating examples is not thread-safe on Python 3.11.
+    # One worker: generating examples has failed in parallel threads.
     answer = subprocess.run(
         [
             *(sys.executable, "-c", SCHEMATHESIS),

@@ -143,5 +143,5 @@ def test_an_operation_that_breaks_or_blocks_old_code_is_harmful(operation: Opera
         models.CharField(max_length=9, db_default="none"),
     ],
 )
-def test_a_column_with_a_default_is_harmless(field: "models.Field[str, str]") -> None:
+def test_a_column_with_a_default_is_harmless(field: models.Field[str, str]) -> None:
     assert is_harmless(operations.AddField("tweet", "mood", field))

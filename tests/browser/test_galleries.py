@@ -44,7 +44,7 @@ def test_a_phone_posts_ten_photos_in_order_and_edits_their_descriptions(
     tweet = read_posted(page)
     assert [photo["alt"] for photo in tweet["media"]] == LONG_ALTS
     files = [page.request.get(photo["url"]).body() for photo in tweet["media"]]
-    assert all(map(is_all, COLOURS, files))
+    assert all(map(is_all, COLOURS, files, strict=False))
 
     new_alts = [alt[::-1] for alt in LONG_ALTS]
     page.goto(f"/@{alice.username}")

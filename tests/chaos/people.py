@@ -49,6 +49,6 @@ def in_flight(site: Site) -> dict[str, int]:
         [(pending,)] = site.query(
             "SELECT count(*) FROM messaging_outboxevent WHERE published_at IS NULL"
         )
-    except (httpx.HTTPError, psycopg2.Error):
+    except httpx.HTTPError, psycopg2.Error:
         return {"servers": 1}
     return waiting | ({"outbox": int(pending)} if pending else {})

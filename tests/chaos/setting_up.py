@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 
@@ -11,8 +11,6 @@ from tests.chaos.site import START_SECONDS, WebServers
 from tests.support.factories import RegistrationFactory
 from tests.support.features.people import Member, expect, unique_word
 from tests.support.visitors.app_session import REDIRECT_URI
-
-T = TypeVar("T")
 
 
 class _Unavailable(Exception):
@@ -65,7 +63,7 @@ class SetUp:
             raise _Unavailable(f"{method} {url} after {seconds:.1f} s: {response.text}")
         return expect(200, response)
 
-    def _repeat(self, attempt: Callable[[], T]) -> T:
+    def _repeat[T](self, attempt: Callable[[], T]) -> T:
         results: list[T] = []
 
         def succeeds() -> bool:

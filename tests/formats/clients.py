@@ -22,7 +22,7 @@ class Browser:
         self._address = site.address
         self.cookies = dict(cookies or {})
 
-    def log_in(self, name: str) -> "Browser":
+    def log_in(self, name: str) -> Browser:
         self.submit("/login", email=email_of(name), password=password_of(name))
         return self
 

@@ -73,7 +73,7 @@ class Checkout:
         if self.run(*arguments, **variables).wait():
             sys.exit(f"the code of that format failed to run: {' '.join(arguments)}")
 
-    def run(self, *arguments: str, **variables: str) -> "subprocess.Popen[bytes]":
+    def run(self, *arguments: str, **variables: str) -> subprocess.Popen[bytes]:
         environment = [f"{name}={value}" for name, value in (self.environment | variables).items()]
         command = ["env", *environment, ".venv/bin/python", "manage.py", *arguments]
         return subprocess.Popen(command, cwd=self._folder)

@@ -44,7 +44,7 @@ class Client(httpx.Client):
         self.id = int(user["user"]["id"])
         self.headers["Authorization"] = f"Bearer {user['token']}"
 
-    def follow(self, other: "Client") -> None:
+    def follow(self, other: Client) -> None:
         self._expect(self.post("/follow", json={"following_id": str(other.id)}))
 
     def tweet(self, content: str) -> int:

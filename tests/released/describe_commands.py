@@ -71,8 +71,7 @@ def describe_parser(
 def _describe_action(parser: argparse.ArgumentParser, action: argparse.Action) -> dict[str, Any]:
     minimum, maximum = _NUMBERS_OF_VALUES.get(action.nargs, (action.nargs, action.nargs))
     description: dict[str, Any] = {"values": f"{minimum} to {maximum}"}
-    # Before Python 3.12, argparse marks an argument with `nargs="*"` as required.
-    if action.required and (minimum or action.option_strings):
+    if action.required:
         description["required"] = True
     if isinstance(action, argparse._AppendAction):
         description["repeatable"] = True
@@ -90,7 +89,7 @@ def _describe_action(parser: argparse.ArgumentParser, action: argparse.Action) -
 def _accepts(action: argparse.Action, text: str) -> bool:
     try:
         value = action.type(text) if action.type else text
-    except (argparse.ArgumentTypeError, TypeError, ValueError):
+    except argparse.ArgumentTypeError, TypeError, ValueError:
         return False
     return action.choices is None or value in action.choices
 

@@ -45,7 +45,7 @@ def describe() -> Json:
     return {"operations": operations | _describe_streaming(), "schemas": entities.schemas}
 
 
-def describe_endpoint(endpoint: Endpoint, entities: "Entities") -> Json:
+def describe_endpoint(endpoint: Endpoint, entities: Entities) -> Json:
     """Describes an endpoint. Each alternative of its return type is listed under status 200."""
     function, scope = endpoint.function, endpoint.scope
     returned = get_type_hints(getattr(function, "func", function))["return"]

@@ -134,5 +134,5 @@ def _started(
         assert not killings, killings
 
 
-def has_ended(process: "subprocess.Popen[bytes]") -> bool:
+def has_ended(process: subprocess.Popen[bytes]) -> bool:
     return process.poll() is not None

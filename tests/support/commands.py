@@ -31,7 +31,7 @@ def make_command(
 
 def run(
     *command: str, environment: Mapping[str, str] = MappingProxyType({}), stdin: str = ""
-) -> "subprocess.CompletedProcess[str]":
+) -> subprocess.CompletedProcess[str]:
     """Runs Python with these arguments."""
     if command[0] == "-c":
         command = ("-c", _TUNE_GC + command[1], *command[2:])
@@ -59,6 +59,6 @@ for command in json.load(sys.stdin):
 
 def run_each(
     commands: Sequence[str], *, environment: Mapping[str, str]
-) -> "subprocess.CompletedProcess[str]":
+) -> subprocess.CompletedProcess[str]:
     """Runs management commands one after the other. Prints each outcome as a line of JSON."""
     return run("-c", _RUN_EACH, environment=environment, stdin=json.dumps(commands))

@@ -1,14 +1,11 @@
 import asyncio
 import time
 from collections.abc import Awaitable, Callable
-from typing import TypeVar
 
 from deploy.local.conditions import choose_pause
 
-T = TypeVar("T")
 
-
-async def eventually(poll: Callable[[], Awaitable[T]], seconds: float = 30.0) -> T:
+async def eventually[T](poll: Callable[[], Awaitable[T]], seconds: float = 30.0) -> T:
     """Awaits `poll()` until its result is true, and returns it; fails the test after `seconds`."""
     started_at = time.monotonic()
     while not (result := await poll()):

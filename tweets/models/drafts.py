@@ -59,7 +59,7 @@ class Draft(models.Model):
         """The widest visibility that the draft may be posted with. None if the author chose it."""
         return narrowest(self.widest, self.visibility) if self.widest else None
 
-    def if_unchanged(self) -> "models.QuerySet[Draft]":
+    def if_unchanged(self) -> models.QuerySet[Draft]:
         """Selects the draft's row, unless it has changed since it was read."""
         return Draft.objects.filter(id=self.id, updated_at=self.updated_at)
 

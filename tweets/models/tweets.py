@@ -32,14 +32,14 @@ MAY_BE_SELF_MESSAGE = Q(visibility=MENTIONED) & (Q(recipients__isnull=True) | Q(
 
 
 class TweetQuerySet(models.QuerySet["Tweet"]):
-    def tweets(self) -> "TweetQuerySet":
+    def tweets(self) -> TweetQuerySet:
         """Excludes reposts."""
         return self.filter(repost_of=None)
 
-    def reposts(self) -> "TweetQuerySet":
+    def reposts(self) -> TweetQuerySet:
         return self.filter(repost_of__isnull=False)
 
-    def lock(self, ids: Collection[int]) -> "dict[int, Tweet]":
+    def lock(self, ids: Collection[int]) -> dict[int, Tweet]:
         """Returns the existing tweets (no reposts), locked until the transaction ends.
 
         All callers lock in the same order, so they cannot deadlock.

@@ -1,6 +1,6 @@
 """Helpers for the operations that list tweets."""
 
-from typing import TypeAlias, Unpack
+from typing import Unpack
 
 from common.http.pagination import PageQuery
 from hydration.shapes import TWEET_EXAMPLE
@@ -8,7 +8,7 @@ from operations import responses
 from operations.declaring import Declare, Options, operation
 from tweets import examples, serializers
 
-Cursor: TypeAlias = str | None
+type Cursor = str | None
 
 
 def lists_tweets(route: str, **options: Unpack[Options]) -> Declare[responses.TweetPage]:

@@ -103,7 +103,7 @@ def check_remote_poll(dumped_poll: str) -> None:
     """Refuses a poll from federation that could not be shown, or could not store a vote."""
     try:
         poll = polls.load(dumped_poll)
-    except (AttributeError, KeyError, TypeError, ValueError):
+    except AttributeError, KeyError, TypeError, ValueError:
         # Only programs get this error.
         raise Malformed("poll is unreadable") from None
     if poll and not MIN_POLL_OPTIONS <= len(poll.options) == len(poll.votes) <= MAX_POLL_OPTIONS:

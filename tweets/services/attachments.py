@@ -1,11 +1,11 @@
 """Keeps tweets' copies of their attachments current: see `grpc_services.clients.media`."""
 
 from collections.abc import Collection
+from itertools import batched
 
 from django.conf import settings
 from django.utils import timezone
 
-from common.batches import batched
 from common.database.transactions import atomic, execute_with_values
 from grpc_services.clients import media
 from grpc_services.clients.remote_images import find_banned

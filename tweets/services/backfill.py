@@ -9,11 +9,11 @@ import time
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import batched
 
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from common.batches import batched
 from common.database.transactions import atomic, execute_with_values
 from common.ids import first_id_at
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Mention

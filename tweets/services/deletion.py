@@ -10,12 +10,12 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime
+from itertools import batched
 from typing import Any
 
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from common.batches import batched
 from common.database.index_order import newest_of
 from common.database.transactions import atomic
 from common.errors import no_such

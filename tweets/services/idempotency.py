@@ -2,7 +2,6 @@
 
 import hashlib
 from collections.abc import Callable, Sequence
-from typing import TypeAlias
 
 import orjson
 from django.db import IntegrityError
@@ -11,7 +10,7 @@ from common.errors import ServiceError
 from common.idempotency import check_key, reused_key
 from tweets.models import IdempotencyKey
 
-RecordIds: TypeAlias = Callable[[Sequence[int]], None]
+type RecordIds = Callable[[Sequence[int]], None]
 
 
 def create_once(
@@ -37,7 +36,7 @@ def create_once(
         return earlier_ids
     try:
         return create(record)
-    except (ServiceError, IntegrityError):
+    except ServiceError, IntegrityError:
         if concurrent_ids := _find_created(user_id, key, digest):
             return concurrent_ids
         raise

@@ -1,10 +1,10 @@
 """Moderators' actions on tweets."""
 
 from collections.abc import Collection
+from itertools import batched
 
 from django.utils import timezone
 
-from common.batches import batched
 from common.database.transactions import atomic
 from grpc_services.domain import link_previews
 from hydration.invalidate import Change, drop

@@ -7,7 +7,6 @@ tweet is written, so the row stores them, as JSON.
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict
-from typing import TypeAlias
 
 import orjson
 
@@ -45,9 +44,9 @@ _ENTITY_HINT_PATTERN = re.compile(r"[#＃]|\.\w|://")  # noqa: RUF001 the full-w
 _LINK_HINT_PATTERN = re.compile(r"\.\w|://")
 
 # An account's id and username. None means that the account cannot be mentioned.
-_MentionTarget: TypeAlias = tuple[int, str] | None
+type _MentionTarget = tuple[int, str] | None
 # An `@` word, and the usernames in lower case that it may mean, longest first.
-_Candidate: TypeAlias = tuple[AtWord, list[str]]
+type _Candidate = tuple[AtWord, list[str]]
 
 
 def entities_of(content: str, mentions: tuple[Mention, ...]) -> Entities:

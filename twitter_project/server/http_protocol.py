@@ -50,7 +50,7 @@ class Protocol(HttpToolsProtocol):
         self.cycle = self._running_cycle or self.cycle  # uvicorn reports the loss only to `cycle`
         super().connection_lost(exc)
 
-    def data_received(self, data: bytes) -> None:
+    def data_received(self, data: bytes | memoryview) -> None:
         self._pending_bytes += len(data)
         if self._refusal:
             if self._pending_bytes > _MAX_DROPPED_BYTES:
@@ -66,7 +66,7 @@ class Protocol(HttpToolsProtocol):
         if self._pending_bytes > settings.MAX_HEADER_BYTES:
             self._refuse(431)
 
-    def _parse(self, data: bytes) -> bytes:
+    def _parse(self, data: bytes | memoryview) -> bytes | memoryview:
         """Feeds the data to the parser. Returns the bytes that remain to be parsed."""
         try:
             self.parser.feed_data(data)

@@ -6,9 +6,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from queue import SimpleQueue
 from threading import Lock, Thread
-from typing import Any, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 _Call = tuple[asyncio.Future[Any], Callable[..., Any], tuple[Any, ...]]
 
@@ -27,7 +25,7 @@ class ThreadPool:
         self._idle: list[SimpleQueue[_Call]] = []  # the inboxes of threads without a call
         self._backlog: deque[_Call] = deque()
 
-    def run(self, function: Callable[..., T], *arguments: Any) -> asyncio.Future[T]:
+    def run[T](self, function: Callable[..., T], *arguments: Any) -> asyncio.Future[T]:
         """Schedules a call. Calls begin in order, unless they are cancelled while they wait."""
         future: asyncio.Future[T] = asyncio.get_running_loop().create_future()
         call = (future, function, arguments)

@@ -38,7 +38,7 @@ def serve(
     announce: Callable[[], None],
 ) -> None:
     """Serves until SIGTERM or Ctrl-C. Calls `announce` once a worker listens."""
-    # Workers must be forked to inherit the loaded Django. Python 3.14 has another default.
+    # Workers must be forked to inherit the loaded Django. That is not Python's default.
     multiprocessing.set_start_method("fork", force=True)
     WorkerProcess.is_alive = _is_alive  # type: ignore[method-assign, assignment]
     server = Granian(

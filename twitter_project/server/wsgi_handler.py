@@ -23,7 +23,7 @@ def _read_headers(environ: dict[str, Any]) -> WSGIRequest:
     request_bodies.expect_unknown_length(environ)
     try:
         return WSGIRequest(environ)
-    except (LookupError, ValueError, SuspiciousOperation):
+    except LookupError, ValueError, SuspiciousOperation:
         environ["CONTENT_TYPE"] = ""
         return WSGIRequest(environ)
 

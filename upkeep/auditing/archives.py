@@ -1,12 +1,12 @@
 """Checks that each export or import has an owner, each export a file, and each file a job."""
 
 from collections.abc import Collection, Iterator, Sequence
+from itertools import batched
 
 from archives import files
 from archives.models import Job, Kind, State
 from archives.services import pruning
 from archives.services.pruning import BATCH_SIZE
-from common.batches import batched
 from grpc_services.clients import accounts
 from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 

@@ -1,10 +1,10 @@
 """The rows of chats, compared with the tweets from which they are derived."""
 
 from collections.abc import Iterator, Sequence
+from itertools import batched
 
 from django.db.models import Exists, OuterRef
 
-from common.batches import batched
 from grpc_services.clients.tweets import MENTIONED
 from tweets.models import ChatTweet, Tweet
 from tweets.selectors.chats import find_misfiled

@@ -1,6 +1,7 @@
 """The counters of users and tweets, compared with the rows that they count."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from itertools import batched
 from math import ceil
 from typing import get_args
 
@@ -9,7 +10,6 @@ import accounts.services
 import tweets.selectors
 import tweets.services
 from accounts.models import User
-from common.batches import batched
 from common.database.transactions import atomic
 from common.drift import Drift, find_drift
 from common.http.pagination import Page
@@ -96,7 +96,7 @@ def _num_tweets_drift(users: Sequence[User]) -> list[Drift]:
     return find_drift("user", users, {"num_tweets": actual_counts})
 
 
-def _id_batches(findings: Iterable[Finding], counters: Collection[str]) -> Iterator[list[int]]:
+def _id_batches(findings: Iterable[Finding], counters: Collection[str]) -> Iterator[Sequence[int]]:
     """Returns batches of the ids of users or tweets that have a finding about these counters."""
     return batched(
         sorted({finding.id for finding in findings if finding.problem in counters}),

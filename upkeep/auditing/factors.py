@@ -6,12 +6,12 @@ the admin.
 """
 
 from collections.abc import Iterator, Sequence
+from itertools import batched
 
 from django.db.models import Exists, OuterRef
 from django_otp.plugins.otp_totp.models import TOTPDevice
 
 from accounts.models import Passkey, RecoveryCode, User
-from common.batches import batched
 from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 from upkeep.program import PROGRAM
 

@@ -5,12 +5,11 @@ It also finds deleted users whose deletion was never queued for other servers.
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
-from typing import TypeAlias
+from itertools import batched
 
 from accounts.models import Follow, FollowRequest, User
 from accounts.selectors import find_deleted_user_ids
 from accounts.services import remote_people
-from common.batches import batched
 from common.database.transactions import atomic
 from common.errors import NotFound
 from federation.models import (
@@ -31,7 +30,7 @@ from grpc_services.clients.accounts import Pair
 from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 
 # Maps the ids of a remote person and a local user to whether their follow is accepted.
-_States: TypeAlias = dict[Pair, bool]
+type _States = dict[Pair, bool]
 
 PAGE_SIZE = 500
 _USER_MODELS = (Follower, Holder, Key, SentBlock, SharedTweet)

@@ -1,8 +1,8 @@
 """Checks that each tweet's copy of its link preview is current, and that it still has the link."""
 
 from collections.abc import Collection, Iterator, Sequence
+from itertools import batched
 
-from common.batches import batched
 from grpc_services.clients import accounts
 from grpc_services.domain import link_previews
 from grpc_services.domain.link_previews import LinkPreview

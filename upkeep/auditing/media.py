@@ -1,13 +1,13 @@
 """Checks that media rows and files match, and that tweets and profiles have current copies."""
 
 from collections.abc import Collection, Iterator, Sequence
+from itertools import batched
 from typing import Any
 
 from django.db.models import QuerySet
 
 from accounts.models import User
 from accounts.services.profile_images import refresh_profile_images
-from common.batches import batched
 from common.storage import uploads
 from grpc_services.clients import accounts
 from grpc_services.clients import media as client

@@ -4,10 +4,9 @@ The counters of recipients and groups are compared with the rows.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from itertools import chain
+from itertools import batched, chain
 from typing import cast
 
-from common.batches import batched
 from grpc_services.clients.notifications import Kind
 from notifications import audit, services
 from notifications.expected import BATCH_SIZE, Key

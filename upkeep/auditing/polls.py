@@ -1,10 +1,10 @@
 """Checks polls' counts against their votes, their end times, and votes that outlive a tweet."""
 
 from collections.abc import Collection, Iterator, Sequence
+from itertools import batched
 
 from django.db.models import Exists, OuterRef
 
-from common.batches import batched
 from common.database.transactions import prune
 from grpc_services.clients import polls
 from tweets.models import OpenPoll, Tweet, Vote

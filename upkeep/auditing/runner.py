@@ -3,10 +3,10 @@
 import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import batched
 
 from django.conf import settings
 
-from common.batches import batched
 from messaging.draining import wait_until_drained
 from messaging.worker import workers
 from upkeep.auditing import (

@@ -1,11 +1,11 @@
 """Deletes the site's keys in Redis and its messages in RabbitMQ, which a restore makes stale."""
 
 import re
+from itertools import batched
 
 from django.conf import settings
 from django.core.management.base import CommandError
 
-from common.batches import batched
 from common.errors import Unavailable
 from common.redis.client import redis_client
 from common.redis.commands import run_all

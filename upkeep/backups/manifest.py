@@ -51,7 +51,7 @@ class Identity:
     site_id: str | None
     migrated_at: str  # the time of its first migration
 
-    def is_same(self, other: "Identity") -> bool:
+    def is_same(self, other: Identity) -> bool:
         pairs = (self.site_id, other.site_id), (self.migrated_at, other.migrated_at)
         return any(value and value == other_value for value, other_value in pairs)
 
@@ -91,7 +91,7 @@ class Manifest:
             }
         except FileNotFoundError:
             raise Damaged(file, "is missing") from None
-        except (ValueError, KeyError, TypeError, AttributeError):
+        except ValueError, KeyError, TypeError, AttributeError:
             raise Damaged(file, "can't be parsed") from None
         return cls(**values)
 

@@ -36,7 +36,7 @@ def require(name: str, server_version: int) -> None:
 
 
 class RunningProgram:
-    def __init__(self, name: str, process: "subprocess.Popen[bytes]", errors: IO[bytes]) -> None:
+    def __init__(self, name: str, process: subprocess.Popen[bytes], errors: IO[bytes]) -> None:
         self._name, self._process, self._errors = name, process, errors
         self.input = cast(IO[bytes], process.stdin)
         self.output = cast(IO[bytes], process.stdout)

@@ -33,7 +33,7 @@ def find() -> Receipt | None:
         values = json.loads(_find_file().read_text())
         created_at = datetime.fromisoformat(values["created_at"]).isoformat()
         return Receipt(created_at=created_at, lost_files=int(values["lost_files"]))
-    except (FileNotFoundError, ValueError, KeyError, TypeError):
+    except FileNotFoundError, ValueError, KeyError, TypeError:
         return None
 
 

@@ -1,6 +1,7 @@
 """Migrates restored data, and rebuilds what is derived from it. Every step can be repeated."""
 
 from datetime import datetime, timedelta
+from itertools import batched
 from pathlib import Path
 
 from django.conf import settings
@@ -15,7 +16,6 @@ from accounts.services.auth.revocations import (
     restore_revocations,
 )
 from accounts.services.mailing import warn_owner
-from common.batches import batched
 from federation.services import site
 from messaging.backends.in_process import InProcessBroker
 from messaging.broker import broker, dead_queue

@@ -82,7 +82,7 @@ def _find_marker(databases: Mapping[str, Database]) -> _Marker | None:
     """Returns the marker of an interrupted restore into the same databases, if any."""
     try:
         marker = _Marker(**json.loads(data_lock.find_marker().read_text()))
-    except (FileNotFoundError, ValueError, TypeError):
+    except FileNotFoundError, ValueError, TypeError:
         return None
     return marker if marker.places == _list_locations(databases) else None
 

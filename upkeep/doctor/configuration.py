@@ -32,7 +32,7 @@ def check_secrets() -> Iterator[Finding]:
             jwt.decode(token, verifying_key, algorithms=[algorithm])
         else:
             jwt.get_algorithm_by_name(algorithm).prepare_key(verifying_key)
-    except (jwt.PyJWTError, ValueError, TypeError):
+    except jwt.PyJWTError, ValueError, TypeError:
         text = "JWT_SIGNING_KEY and JWT_VERIFYING_KEY are not a pair of Ed25519 keys"
         yield Finding("secrets", text, "generate them: see docs/operations/running.md")
     else:

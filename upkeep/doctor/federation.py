@@ -25,7 +25,7 @@ def check_federation() -> Iterator[Finding]:
     """Yields nothing if federation is off and has never been on."""
     try:
         state = site.find_state()
-    except (Error, CommandError):  # the check of the database reports it
+    except Error, CommandError:  # the check of the database reports it
         return
     if state and state.is_paused:
         remedy = f"if this is the real site, run {PROGRAM} resume_federation"

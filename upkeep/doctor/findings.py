@@ -28,7 +28,7 @@ class Finding:
     symptom: Symptom | None = field(default=None, compare=False)
     # A sentence that tells the admin how large the problem is. It is lazy, because the checks run
     # in a thread without the reader's language.
-    extent: "StrOrPromise" = field(default="", compare=False)
+    extent: StrOrPromise = field(default="", compare=False)
 
     @property
     def is_problem(self) -> bool:

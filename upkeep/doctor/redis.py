@@ -150,6 +150,6 @@ def _check_listed(url: str, known_addresses: Collection[str]) -> Iterator[Findin
     try:
         with single_use_client(url, timeout=TIMEOUT_SECONDS) as client:
             client.ping()
-    except (redis.ConnectionError, redis.TimeoutError):
+    except redis.ConnectionError, redis.TimeoutError:
         text = f"REDIS_URL lists {address}, which does not answer"
         yield Finding("redis", text, "list another node in its place")

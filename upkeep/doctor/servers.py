@@ -88,7 +88,7 @@ def check_server() -> Iterator[Finding]:
     try:
         # A 503 also has the backends' states in its body.
         backends = json.loads(request(f"{url}/ready").body)["parts"]
-    except (Unreachable, ValueError, KeyError):
+    except Unreachable, ValueError, KeyError:
         yield Finding("server", f"not running; it last served {url}")
         return
     down_backends = ", ".join(name for name, state in backends.items() if state != "ok")

@@ -71,7 +71,7 @@ class Thread:
 
     author: str
     content: str
-    follow_ups: list["FollowUp"] = field(default_factory=list)
+    follow_ups: list[FollowUp] = field(default_factory=list)
 
 
 class FollowUp(NamedTuple):

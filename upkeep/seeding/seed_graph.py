@@ -9,8 +9,8 @@ import random
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from itertools import batched
 from pathlib import Path
-from typing import TypeVar
 
 from django.contrib.auth.hashers import make_password
 from django.core.management.base import CommandError
@@ -19,15 +19,12 @@ from rich.progress import Progress
 
 from accounts.auth.demo_password import GRAPH_PREFIX, email_of
 from accounts.models import Follow, User
-from common.batches import batched
 from common.database.transactions import atomic
 from common.errors import Invalid
 from common.ids import created_at, new_ids
 from tweets.models import Tweet
 from tweets.text.length import check_content
 from upkeep.seeding.rows import PASSWORD, add_follows, add_tweets, add_users, id_at
-
-T = TypeVar("T")
 
 BATCH_SIZE = 500  # rows, each with an event, in one transaction
 _SEED = 98
@@ -117,7 +114,7 @@ def _write_follows(
                 )
             )
             new_pairs = sorted(pairs - existing_pairs)
-            add_follows(list(map(_follow, new_ids(len(new_pairs)), new_pairs)))
+            add_follows(list(map(_follow, new_ids(len(new_pairs)), new_pairs, strict=True)))
 
 
 def _follow(id: int, pair: tuple[int, int]) -> Follow:
@@ -147,9 +144,9 @@ def _write_tweets(contents: Sequence[str], authors: Sequence[int], progress: Pro
             add_tweets([tweet for tweet in batch if tweet.id not in existing_ids])
 
 
-def _batches_with_progress(
+def _batches_with_progress[T](
     items: Sequence[T], progress: Progress, name: str, size: int = BATCH_SIZE
-) -> Iterator[list[T]]:
+) -> Iterator[Sequence[T]]:
     task = progress.add_task(name, total=len(items))
     for batch in batched(items, size):
         yield batch

@@ -76,7 +76,7 @@ def _to_rgb(colour: Colour) -> tuple[int, ...]:
         (colour.lightness / 100 + weight_a * a + weight_b * b) ** 3
         for weight_a, weight_b in _TO_CONES
     ]
-    linear = [min(max(math.fsum(map(float.__mul__, row, cones)), 0), 1) for row in _TO_RGB]
+    linear = [min(max(math.sumprod(row, cones), 0), 1) for row in _TO_RGB]
     return tuple(
         round(255 * (12.92 * c if c < 0.0031308 else 1.055 * c ** (1 / 2.4) - 0.055))
         for c in linear

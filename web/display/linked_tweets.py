@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from itertools import batched
 from typing import cast
 from urllib.parse import urlsplit
 
 from django.conf import settings
 
-from common.batches import batched
 from common.errors import TooMany, Unauthenticated, Unavailable
 from common.http.pagination import MAX_LIMIT
 from common.ids import possible_tweet_ids

@@ -70,7 +70,7 @@ def reset_password(
         method = check_second_step(user, proof, ip_address=ip_address)
     try:
         user = set_password(user_id=user.id, new_password=new_password, of_epoch=user.session_epoch)
-    except (NotFound, Unauthenticated):
+    except NotFound, Unauthenticated:
         raise texts.outdated_link_error() from None
     # An administrator's link proves nothing about the mailbox.
     unconfirmed = User.objects.filter(id=user.id, email_state=EmailState.UNCONFIRMED)
@@ -88,7 +88,7 @@ def _get_mailed_link_owner(link: str) -> User:
     try:
         user_id, epoch = signing.loads(link, salt=_SALT, max_age=RESET_LINK_LIFETIME)
         user = selectors.get_account(user_id)
-    except (signing.BadSignature, NotFound, Unauthenticated):
+    except signing.BadSignature, NotFound, Unauthenticated:
         raise texts.outdated_link_error() from None
     # The account may have been used, or its address released, since the mail was sent.
     if user.session_epoch != epoch or not _may_reset(user):

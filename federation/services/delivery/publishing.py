@@ -2,13 +2,12 @@
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
-from itertools import groupby
+from itertools import batched, groupby
 from typing import NamedTuple
 
 from django.db.models import Window
 from django.db.models.functions import RowNumber
 
-from common.batches import batched
 from common.database.queries import fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import atomic

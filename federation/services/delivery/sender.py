@@ -3,12 +3,12 @@
 from collections import Counter
 from collections.abc import Collection, Sequence
 from concurrent.futures import Future, wait
+from itertools import batched
 from typing import NamedTuple
 
 from django.db.models import OuterRef, Q, Subquery, Value
 from django.utils import timezone
 
-from common.batches import batched
 from common.observability.metrics import FEDERATION_DELIVERIES
 from common.outgoing import client as outgoing
 from federation.models import DURABLE_KINDS, Delivery, FailedAttempt, Host, Job, Lane, Wait

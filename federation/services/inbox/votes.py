@@ -28,7 +28,7 @@ def apply(voter: Actor, vote: Activity, fetcher: Fetcher) -> Task[None]:
     holders.add_host(entry.sender_id, voter)
     try:
         remote_tweets.add_vote(entry.tweet.id, user_id=voter.id, names=vote.choices)
-    except (Conflict, Invalid):
+    except Conflict, Invalid:
         raise Dropped("invalid_vote") from None
     except REFUSALS:
         raise Dropped("not_permitted") from None

@@ -5,7 +5,7 @@ For a local tweet, the tweets service decides that. A remote author agrees by a 
 
 from collections.abc import Callable
 from contextlib import suppress
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from federation.errors import Dropped, Postponed
 from federation.models import Actor, Stamp
@@ -20,7 +20,7 @@ from grpc_services.clients.remote_tweets import Consent, RemotePost
 from grpc_services.clients.tweets import Tweet
 
 # Stores a quoted post without fetching what that quotes, and returns its id.
-Store: TypeAlias = Callable[[Post, Actor], Task[int]]
+type Store = Callable[[Post, Actor], Task[int]]
 
 
 class Quote(NamedTuple):

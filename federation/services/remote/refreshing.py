@@ -47,7 +47,7 @@ def _store_avatar(actor: Actor, url: str, fetcher: Fetcher) -> Task[None]:
         remote_people.set_avatar(
             (yield from fetcher.get_image(url)) if url else b"", user_id=actor.id
         )
-    except (Dropped, Invalid, TooMany):
+    except Dropped, Invalid, TooMany:
         remote_people.set_avatar(b"", user_id=actor.id)
     Actor.objects.filter(id=actor.id).update(stored_avatar_url=url)
 

@@ -50,7 +50,7 @@ def read_oembed(content: bytes) -> PageMetadata:
 def _load(content: str | bytes) -> object:
     try:
         return json.loads(content, strict=False)  # many sites have line breaks within strings
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
 
 

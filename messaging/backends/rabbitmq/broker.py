@@ -5,12 +5,11 @@ import threading
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import TypeVar
+from itertools import batched
 
 from pika.adapters.blocking_connection import BlockingChannel
 from pika.exceptions import AMQPConnectionError, AMQPError
 
-from common.batches import batched
 from common.errors import Unavailable
 from messaging.backends.rabbitmq.connections import connect, reason, url_parameters
 from messaging.backends.rabbitmq.consumer import Consumer, Heartbeats
@@ -37,7 +36,6 @@ PUBLISHER_HEARTBEAT_SECONDS = 5
 # Listing a dead letter requeues it. After this many times, it is replaced by a fresh copy.
 _MAX_RETURNS = 10
 
-T = TypeVar("T")
 
 log = logging.getLogger(__name__)
 
@@ -195,7 +193,7 @@ class RabbitMQBroker:
         if publisher is not None:
             publisher.close()
 
-    def _call(self, action: Callable[[BlockingChannel], T]) -> T:
+    def _call[T](self, action: Callable[[BlockingChannel], T]) -> T:
         """Runs `action` on this thread's channel. Opens a new channel if the last one closed."""
         try:
             return action(self._channel())
@@ -203,7 +201,7 @@ class RabbitMQBroker:
             vars(self._thread).pop("channel", None)
             raise Unavailable(f"RabbitMQ: {reason(error)}") from error
 
-    def _call_on_new_channel(self, action: Callable[[BlockingChannel], T]) -> T:
+    def _call_on_new_channel[T](self, action: Callable[[BlockingChannel], T]) -> T:
         """Runs `action` on a new channel. Unacknowledged messages return to their queue."""
 
         def call(channel: BlockingChannel) -> T:

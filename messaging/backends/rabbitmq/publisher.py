@@ -6,7 +6,7 @@ pika's blocking channel waits for the confirm of each message, so this uses a `S
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from typing import Any, TypeAlias
+from typing import Any
 
 import pika
 from pika.spec import Basic, BasicProperties
@@ -21,7 +21,7 @@ _CONFIRM_SECONDS = 10.0
 _CLOSE_SECONDS = 2.0
 
 # A message is identified by its id, its target queue and its body.
-_Key: TypeAlias = tuple[str, str | None, bytes]
+type _Key = tuple[str, str | None, bytes]
 
 
 class _BufferedConnection(pika.SelectConnection):

@@ -1,7 +1,7 @@
 """Declares the queues, gets messages one at a time, and acknowledges them."""
 
 from collections.abc import Iterator, Sequence, Set
-from typing import Any, TypeAlias
+from typing import Any
 
 from pika.adapters.blocking_connection import BlockingChannel
 from pika.spec import BasicProperties
@@ -18,7 +18,7 @@ MAX_DEAD_LETTERS = 100_000
 ASIDE_SECONDS = 2.0
 
 # pika's method frame, properties and body.
-ReceivedMessage: TypeAlias = tuple[Any, BasicProperties, bytes]
+type ReceivedMessage = tuple[Any, BasicProperties, bytes]
 
 
 def declare_queue(channel: BlockingChannel, worker: Worker) -> None:

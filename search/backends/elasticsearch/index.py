@@ -3,13 +3,13 @@
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cached_property
+from itertools import batched
 from typing import Any
 
 from django.conf import settings
 from elasticsearch import ApiError, Elasticsearch, NotFoundError
 from elasticsearch.dsl import connections
 
-from common.batches import batched
 from common.errors import Unavailable
 from common.http.pagination import Page
 from common.ids import parse_id
@@ -43,7 +43,7 @@ class ElasticsearchIndex:
         self._is_prepared = False
 
     @cached_property
-    def restricted(self) -> "ElasticsearchIndex":
+    def restricted(self) -> ElasticsearchIndex:
         return ElasticsearchIndex(RESTRICTED_INDEX_NAME, **self._options)
 
     @cached_property

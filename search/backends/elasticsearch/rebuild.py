@@ -1,13 +1,13 @@
 """Builds a new index beside the one in use."""
 
 from collections.abc import Iterable
+from itertools import batched
 from typing import Any
 
 from django.conf import settings
 from django.utils import timezone
 from elasticsearch import BadRequestError, Elasticsearch, NotFoundError
 
-from common.batches import batched
 from common.times import format_time
 from search import documents
 from search.backends.elasticsearch import bulk, sources

@@ -3,18 +3,15 @@
 import time
 from collections.abc import Callable
 from http.client import TOO_MANY_REQUESTS
-from typing import TypeVar
 
 from elasticsearch import ApiError
-
-Result = TypeVar("Result")
 
 # A new index has no shard for about 100 ms.
 _RETRY_DELAYS_SECONDS = (0.05, 0.1, 0.2, 0.4)
 _NO_SHARD_ERROR = "search_phase_execution_exception"
 
 
-def retry_until_started(search: Callable[[], Result]) -> Result:
+def retry_until_started[Result](search: Callable[[], Result]) -> Result:
     """Retries while the index has no started shard, because it has just been created or deleted."""
     for pause in _RETRY_DELAYS_SECONDS:
         try:

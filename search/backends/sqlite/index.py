@@ -4,10 +4,10 @@ import math
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
+from itertools import batched
 from pathlib import Path
 
 from common import embedded_backends
-from common.batches import batched
 from common.http.pagination import Page, cut_page
 from common.times import from_ms
 from search.backends.sqlite import damage
@@ -46,7 +46,7 @@ def restricted_path(path: str) -> str:
 
 
 class SqliteIndex:
-    restricted: "SqliteIndex"
+    restricted: SqliteIndex
 
     def __init__(self, path: str, *, is_restricted: bool = False) -> None:
         if not is_restricted:

@@ -4,10 +4,10 @@ import secrets
 import sqlite3
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
+from itertools import batched
 
 from django.utils import timezone
 
-from common.batches import batched
 from common.times import from_ms, to_ms
 from search.backends.sqlite.database import Database
 from search.backends.sqlite.tables import BATCH_SIZE, NEW_TABLES, execute, is_indexed, make_row, put

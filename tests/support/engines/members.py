@@ -25,10 +25,10 @@ class Member:
     def post(self, text: str) -> None:
         self.submit("/compose", content=text)
 
-    def follow(self, other: "Member") -> None:
+    def follow(self, other: Member) -> None:
         self.submit(f"/@{other.username}/follow")
 
-    def send(self, recipient: "Member", text: str) -> None:
+    def send(self, recipient: Member, text: str) -> None:
         self.submit(f"/messages/@{recipient.username}", content=text)
 
     def read(self, path: str) -> str:

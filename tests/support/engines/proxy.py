@@ -43,7 +43,7 @@ class Proxy(ThreadingHTTPServer):
         self.holds: dict[str, threading.Event] = {}
 
     @contextmanager
-    def running(self) -> Iterator["Proxy"]:
+    def running(self) -> Iterator[Proxy]:
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
         with self:
             try:

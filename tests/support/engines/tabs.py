@@ -4,7 +4,7 @@ import io
 import re
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from PIL import Image, ImageGrab
 from selenium.common import exceptions
@@ -14,7 +14,6 @@ from selenium.webdriver.support.wait import WebDriverWait
 from tests.support.engines.launching import WAIT_SECONDS, RunningBrowser
 from tests.support.engines.members import Member
 
-T = TypeVar("T")
 Name = str | re.Pattern[str]
 
 PHONE_WIDTH = 390
@@ -103,7 +102,7 @@ class Tab:
         """Runs the body of a function in the page, and awaits its result."""
         return self.driver.execute_script(script, *arguments)
 
-    def wait(self, condition: Callable[[], T | None], description: str) -> T:
+    def wait[T](self, condition: Callable[[], T | None], description: str) -> T:
         """Returns the condition's first true result."""
         wait = WebDriverWait(self.driver, WAIT_SECONDS, 0.05, _PASSING_ERRORS)
         try:

@@ -157,7 +157,7 @@ class Client:
         """Returns the next event, or None if none arrives soon."""
         try:
             return self.next(0.02)
-        except (queue.Empty, EOFError):
+        except queue.Empty, EOFError:
             return None
 
     def next(self, seconds: float = TIMEOUT_SECONDS) -> dict[str, Any]:

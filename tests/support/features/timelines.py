@@ -54,13 +54,13 @@ class Person:
     def like(self, tweet_id: int) -> None:
         self._ok(self.client.post(f"/tweet/{tweet_id}/like"))
 
-    def follow(self, other: "Person") -> None:
+    def follow(self, other: Person) -> None:
         self._ok(self.client.post("/follow", {"following_id": str(other.id)}))
 
-    def unfollow(self, other: "Person") -> None:
+    def unfollow(self, other: Person) -> None:
         self._ok(self.client.delete(f"/follow/{other.id}"))
 
-    def mute(self, other: "Person") -> None:
+    def mute(self, other: Person) -> None:
         self._ok(self.client.post(f"/users/{other.id}/mute"))
 
     def mute_word(self, phrase: str, **fields: Any) -> str:
@@ -74,7 +74,7 @@ class Person:
             self._ok(self.client.post(f"/lists/{list_id}/members/{member.id}"))
         return int(list_id)
 
-    def block(self, other: "Person") -> None:
+    def block(self, other: Person) -> None:
         self._ok(self.client.post(f"/users/{other.id}/block"))
 
     def follow_tag(self, tag: str) -> None:

@@ -8,7 +8,7 @@ from email.utils import formatdate
 from functools import partial
 from hashlib import sha256
 from threading import Lock
-from typing import Any, TypeAlias
+from typing import Any
 from urllib.parse import urlsplit
 from uuid import uuid4
 
@@ -23,8 +23,8 @@ from tests.support.servers.quoting_peers import Quoting
 from tests.support.servers.receiving_peers import Receiving
 from tests.support.servers.synchronizing_peers import add_header
 
-Json: TypeAlias = dict[str, Any]
-Pair: TypeAlias = tuple[str, str]  # the ids of two actors; the first follows or blocks the second
+type Json = dict[str, Any]
+type Pair = tuple[str, str]  # the ids of two actors; the first follows or blocks the second
 
 
 class Server:

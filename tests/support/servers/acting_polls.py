@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 
 
 class Polls:
-    def __init__(self, server: "Server") -> None:
+    def __init__(self, server: Server) -> None:
         self._server = server
         # the names that each of the site's members has chosen, by poll
         self.ballots: dict[str, dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))

@@ -13,11 +13,11 @@ if TYPE_CHECKING:
 
 
 class Cache:
-    def __init__(self, server: "Server") -> None:
+    def __init__(self, server: Server) -> None:
         self._server = server
         self._copies: dict[str, tuple[timedelta, Json]] = {}  # each with the time of its expiry
 
-    def serve(self, document: "Json") -> None:
+    def serve(self, document: Json) -> None:
         """Serves the document at its id. A deletion replaces the route, and so shows at once."""
 
         def route(exchange: Exchange) -> None:
@@ -25,7 +25,7 @@ class Cache:
 
         self._server.peer.routes[urlsplit(document["id"]).path] = route
 
-    def read(self, document: "Json") -> "Json":
+    def read(self, document: Json) -> Json:
         """Returns what a request gets now. A test calls it for the request of a third server."""
         now, uri = self._server.network.elapsed, document["id"]
         if uri not in self._copies or self._copies[uri][0] <= now:

@@ -37,7 +37,7 @@ _TIMEOUT_SECONDS = 300
 class Project:
     """The containers and volumes of one Compose project."""
 
-    def __init__(self, host: "ComposeHost", name: str) -> None:
+    def __init__(self, host: ComposeHost, name: str) -> None:
         self._host, self.volumes = host, host.folder / "volumes" / name
         self.ports = {service: ports.find_free() for service in SERVICES}
         self._running: dict[str, ExitStack] = {}

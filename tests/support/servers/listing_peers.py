@@ -10,11 +10,11 @@ if TYPE_CHECKING:
 
 
 class Listing:
-    def __init__(self, server: "Server") -> None:
+    def __init__(self, server: Server) -> None:
         self._server, self._profile = server, server.profile
 
     def add_outbox(self, person: Person) -> None:
-        def list_items() -> list["Json"]:
+        def list_items() -> list[Json]:
             posts = [p for p in self._server.posts.values() if p["attributedTo"] == person.uri]
             objects = [post["id"] if self._profile.lists_only_ids else post for post in posts]
             return [person.activity("Create", object) for object in reversed(objects)]
@@ -23,7 +23,7 @@ class Listing:
         self._server.peer.routes[f"{person.path}/outbox"] = serve_json({"first": page_url})
         person.document["outbox"] = f"{person.uri}/outbox"
 
-    def add_replies(self, post: "Json") -> None:
+    def add_replies(self, post: Json) -> None:
         """Embeds an empty first page, which leads to the real one."""
 
         def list_items() -> list[str]:

@@ -20,7 +20,7 @@ class Received(NamedTuple):
 class Exchange(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
-    server: "Site"
+    server: Site
 
     def do_GET(self) -> None:
         self.body = body = self.rfile.read(length := int(self.headers.get("Content-Length", 0)))
@@ -95,7 +95,7 @@ class Site(ThreadingHTTPServer):
         ):
             super().finish_request(connection, client_address)
 
-    def __enter__(self) -> "Site":
+    def __enter__(self) -> Site:
         threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
         return self
 

@@ -29,7 +29,7 @@ class MailServer:
     logins: list[tuple[str, bool]] = field(default_factory=list)  # (password, whether TLS was on)
 
     @contextmanager
-    def running(self) -> Iterator["MailServer"]:
+    def running(self) -> Iterator[MailServer]:
         with ThreadingTCPServer(("127.0.0.1", 0), _Session) as server:
             vars(server)["script"], server.daemon_threads = self, True
             self.port = server.server_address[1]

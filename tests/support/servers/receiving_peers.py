@@ -12,7 +12,7 @@ Json = dict[str, Any]
 
 
 class Receiving:
-    def __init__(self, server: "Server") -> None:
+    def __init__(self, server: Server) -> None:
         self._server, self._profile = server, server.profile
         # the ids of the people who have got each restricted post of the site
         self.readers: dict[str, set[str]] = defaultdict(set)

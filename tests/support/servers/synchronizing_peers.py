@@ -24,7 +24,7 @@ def header_of(person: Person, follower_uris: Iterable[str], **changes: str) -> d
     return {"collection-synchronization": ", ".join(f'{k}="{v}"' for k, v in values.items())}
 
 
-def add_header(server: "Server", person: Person, activity: "Json") -> dict[str, str]:
+def add_header(server: Server, person: Person, activity: Json) -> dict[str, str]:
     """Returns the header for a post for followers, and serves the list that it names."""
     post = activity["object"] if activity["type"] == "Create" else None
     is_for_followers = isinstance(post, dict) and post.get("to") == person.followers

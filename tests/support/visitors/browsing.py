@@ -19,7 +19,7 @@ class Visitor:
     problems: list[str]  # console errors, which fail the test at its end
     username: str = ""
 
-    def register(self) -> "Visitor":
+    def register(self) -> Visitor:
         """Posts the sign-up form without loading a page, which saves half a test's time."""
         self.username = f"u{secrets.token_hex(5)}"
         form = {
@@ -31,7 +31,7 @@ class Visitor:
         assert response.headers.get("location") == "/welcome", response.text()
         return self
 
-    def sign_up(self) -> "Visitor":
+    def sign_up(self) -> Visitor:
         """Signs up through the page, as a newcomer does."""
         self.username = f"u{secrets.token_hex(5)}"
         self.page.goto("/signup")
@@ -42,11 +42,11 @@ class Visitor:
         self.page.wait_for_url("/welcome")
         return self.explore()
 
-    def explore(self) -> "Visitor":
+    def explore(self) -> Visitor:
         self.page.goto("/explore")  # waits for the scripts, so that keyboard shortcuts work
         return self
 
-    def become(self, username: str) -> "Visitor":
+    def become(self, username: str) -> Visitor:
         """Logs in as a demo user by posting the form, without loading a page."""
         self.username = username
         form = {"email": demo_password.email_of(username), "password": demo_password.PASSWORD}
@@ -54,7 +54,7 @@ class Visitor:
         assert response.headers.get("location") == "/home", response.text()
         return self
 
-    def log_in(self, username: str, password: str = demo_password.PASSWORD) -> "Visitor":
+    def log_in(self, username: str, password: str = demo_password.PASSWORD) -> Visitor:
         self.username = username
         self.page.goto("/login")
         self.page.get_by_label("E-mail").fill(demo_password.email_of(username))

@@ -42,7 +42,7 @@ def run_for_json(script: str) -> Any:
     return json.loads(run(script).stdout)
 
 
-def run(script: str) -> "subprocess.CompletedProcess[str]":
+def run(script: str) -> subprocess.CompletedProcess[str]:
     result = subprocess.run(
         ["bash", "-eu", "-o", "pipefail", "-c", script],
         env=environment_with("bash", "curl"),

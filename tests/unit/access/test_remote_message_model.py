@@ -45,7 +45,7 @@ class FederatedMessaging(Messaging):
         to = [User(id=self.people[x].id) for x in recipients]
         try:
             tweet = make_remote_tweet(sender, message.text, to=to, visibility="mentioned")
-        except (Forbidden, NotFound):
+        except Forbidden, NotFound:
             assert not is_stored
         else:
             assert is_stored

@@ -40,13 +40,13 @@ def measure_growth(monkeypatch: pytest.MonkeyPatch, *ratios: tuple[str, float]) 
 class NoServers(nullcontext["NoServers"]):
     """A testbed for rows that need no server."""
 
-    def __enter__(self) -> "NoServers":
+    def __enter__(self) -> NoServers:
         return self
 
     def set_up(self) -> None:
         pass
 
-    def scope(self) -> "NoServers":
+    def scope(self) -> NoServers:
         return self
 
 

@@ -43,7 +43,7 @@ def supervisor() -> Iterator[Supervisor]:
 
 
 @pytest.fixture
-def supervisord(supervisor: Supervisor, ends: Path) -> Iterator["subprocess.Popen[bytes]"]:
+def supervisord(supervisor: Supervisor, ends: Path) -> Iterator[subprocess.Popen[bytes]]:
     """With three programs that have started."""
     programs = [Program(name, [sys.executable, "-c", _PROGRAM, str(ends), name]) for name in _NAMES]
     process = supervisor.start(programs, {name: {"SECRET": f"of {name}"} for name in _NAMES})
@@ -112,7 +112,7 @@ def is_in_backoff(supervisor: Supervisor, name: str) -> bool:
 
 
 def test_a_stack_whose_starting_process_was_killed_is_stopped(
-    supervisor: Supervisor, supervisord: "subprocess.Popen[bytes]", ends: Path
+    supervisor: Supervisor, supervisord: subprocess.Popen[bytes], ends: Path
 ) -> None:
     stack = Stack("test_stopping", redis_db=0)
     stack.pid_file, stack.supervisor = ends.with_name("stack.json"), supervisor
@@ -124,9 +124,7 @@ def test_a_stack_whose_starting_process_was_killed_is_stopped(
     assert supervisor.find() is None
 
 
-def test_pgbouncer_ends_after_all_others(
-    supervisord: "subprocess.Popen[bytes]", ends: Path
-) -> None:
+def test_pgbouncer_ends_after_all_others(supervisord: subprocess.Popen[bytes], ends: Path) -> None:
     supervisord.terminate()
 
     assert supervisord.wait(30) == 0

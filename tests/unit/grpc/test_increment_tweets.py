@@ -1,11 +1,12 @@
 """Counting tweets by the accounts client, one by one and in batches, over both transports."""
 
+from itertools import batched
+
 import grpc
 import pytest
 
 from accounts import services
 from accounts.models import User as UserRow
-from common.batches import batched
 from common.errors import Malformed
 from grpc_services.clients import accounts, tweet_counts
 from grpc_services.clients.tweet_counts import TweetIncrement

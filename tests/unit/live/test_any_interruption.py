@@ -22,7 +22,7 @@ READER = 1  # bob
 class Reader:
     """Shows a home page, as an application would."""
 
-    def __init__(self, scenario: "LiveScenario") -> None:
+    def __init__(self, scenario: LiveScenario) -> None:
         self._scenario = scenario
         self._person = scenario.people[READER]
         self._user = User.objects.get(id=self._person.id)

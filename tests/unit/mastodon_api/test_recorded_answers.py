@@ -100,7 +100,7 @@ def find_value(value: Any, path: str) -> str:
     try:
         for key in path.split("."):
             value = value[int(key) if isinstance(value, list) else key]
-    except (LookupError, TypeError):
+    except LookupError, TypeError:
         return "0"
     return str(value)
 

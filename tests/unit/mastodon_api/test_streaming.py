@@ -71,7 +71,7 @@ class Socket:
     def say(self, **command: Any) -> None:
         self.connection.send_to_app({"type": "websocket.receive", "text": json.dumps(command)})
 
-    def subscribe(self, stream: str, type: str = "subscribe", **command: Any) -> "Socket":
+    def subscribe(self, stream: str, type: str = "subscribe", **command: Any) -> Socket:
         """Nothing confirms a command. The error for a second one shows that it was handled."""
         self.say(type=type, stream=stream, **command)
         self.say(type="subscribe", stream="nonsense")

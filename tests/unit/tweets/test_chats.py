@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import timedelta
 from functools import partial
+from itertools import batched
 from typing import Any
 
 import pytest
@@ -12,7 +13,6 @@ from django.utils import timezone
 
 from accounts import services as accounts
 from accounts.models import User
-from common.batches import batched
 from common.chat_ids import chat_id_of
 from grpc_services.clients import own_data
 from tests.support.factories import PASSWORD, TweetFactory, UserFactory

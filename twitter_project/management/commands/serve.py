@@ -205,7 +205,7 @@ def _resolve(host: str) -> str:
     """Resolves a hostname, preferring IPv4, because granian accepts only IP addresses."""
     try:
         address_infos = socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         raise CommandError(f"--host: {host!r} is neither an address nor a known name") from None
     addresses = [str(address[0]) for *_, address in address_infos]
     return next((address for address in addresses if ":" not in address), addresses[0])

@@ -27,5 +27,5 @@ def export(request: Request) -> HttpResponse:
         if "download" in request.GET:
             return cast(HttpResponse, archives.send_mailed_export(request, link))
         return render(job=archives.find_mailed_export(link)["job"])
-    except (Invalid, Malformed):
+    except Invalid, Malformed:
         return render(status=422, is_refused=True)

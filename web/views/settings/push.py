@@ -25,7 +25,7 @@ _PAGE_URL = "/settings/notifications"
 
 
 class _Choice(NamedTuple):
-    words: "StrOrPromise"
+    words: StrOrPromise
     kinds: tuple[str, ...]
     is_default: bool = True
 

@@ -48,6 +48,6 @@ def unsubscribe(request: Request) -> HttpResponse:
     stop_mail = accounts.stop_broadcast_mail if is_for_broadcasts else notifications.stop_mail
     try:
         stop_mail(request.GET.get("link", ""))
-    except (Invalid, Malformed):
+    except Invalid, Malformed:
         return render(status=422, is_refused=True)
     return render(is_done=True)
