@@ -84,5 +84,5 @@ def _decode_with_pillow(source: Path, format: str) -> Iterator[tuple[av.VideoFra
             image = Image.alpha_composite(Image.new("RGBA", image.size, "white"), image)
         if rotation is not None:
             image = image.transpose(rotation)
-        frame = av.VideoFrame.from_image(image)  # type: ignore[no-untyped-call]
+        frame = av.VideoFrame.from_image(image)
         yield frame, round(step.info.get("duration", 0))

@@ -78,7 +78,7 @@ def _open(source: Path | bytes, format: str) -> ImageFile.ImageFile:
     try:
         with warnings.catch_warnings(action="error", category=Image.DecompressionBombWarning):
             image = Image.open(file, formats=[format])
-    except (Image.DecompressionBombError, Image.DecompressionBombWarning):
+    except Image.DecompressionBombError, Image.DecompressionBombWarning:
         raise Refused(_TOO_MANY_PIXELS_MESSAGE, limit=limits.MAX_MEGAPIXELS) from None
     if math.prod(image.size) // 1_000_000 > limits.MAX_MEGAPIXELS:
         image.close()
@@ -99,7 +99,7 @@ def _find_rotation(image: Image.Image) -> Image.Transpose | None:
     try:
         exif.load(image.info.get("exif") or b"")
         return _TO_UPRIGHT.get(exif.get(ExifTags.Base.Orientation, 1))
-    except (SyntaxError, ValueError, struct.error):
+    except SyntaxError, ValueError, struct.error:
         return None
 
 
@@ -139,10 +139,8 @@ def _open_png(source: Path) -> OpenedImage:
     png = pngs.clean(source.read_bytes())
     image = _open(png.content, "png")
     info, bits = image.info, png.content[24]
-    # Pillow scales the pixels to 8 bits, but not the transparent colour.
-    if "transparency" in info and image.mode == "L" and bits < 8:
-        info["transparency"] *= 255 // (2**bits - 1)
-    elif "transparency" in info and image.mode == "RGB" and bits == 16:
+    # Pillow scales 16-bit RGB pixels to 8 bits, but not the transparent colour.
+    if "transparency" in info and image.mode == "RGB" and bits == 16:
         info["transparency"] = tuple(value >> 8 for value in info["transparency"])
     if png.exif:
         info["exif"] = png.exif  # Pillow finds EXIF only if it precedes the pixel data

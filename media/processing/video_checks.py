@@ -40,14 +40,14 @@ def check(source: Path) -> av.VideoFrame:
     It reads all packets, because headers may be missing or wrong.
     """
     with open_video(source) as (container, video, _):
-        check_size(video.width, video.height)
+        check_size(video.cctx.width, video.cctx.height)
         start = start_of(container)
         first_frames: list[av.VideoFrame] = []
         frames, visible_frames, end = 0, 0, 0.0
         for packet in container.demux():
             if packet.is_corrupt:
                 raise Refused(DAMAGED_MESSAGE)
-            if packet.stream.index == video.index:
+            if packet.stream_index == video.index:
                 frames += bool(packet.size)
                 visible_frames += bool(packet.size) and not packet.is_discard
                 first_frames = first_frames or video.decode(packet)
@@ -81,7 +81,6 @@ def open_video(
             format=format,
             options=_DECODER_OPTIONS,
             container_options=_CONTAINER_OPTIONS,
-            metadata_errors="ignore",
         ) as container,
     ):
         yield container, _video_of(container), _audio_of(container)
@@ -120,16 +119,16 @@ def check_size(width: int, height: int) -> None:
 def _video_of(container: InputContainer) -> av.VideoStream:
     for stream in container.streams.video:
         is_cover = stream.disposition & av.stream.Disposition.attached_pic
-        if stream.codec_context and stream.codec_context.name in _VIDEO_DECODERS and not is_cover:
-            stream.codec_context.options = dict(_DECODER_OPTIONS)
-            stream.codec_context.thread_count = limits.DECODER_THREADS
+        if stream.cctx and stream.cctx.name in _VIDEO_DECODERS and not is_cover:
+            stream.cctx.options = dict(_DECODER_OPTIONS)
+            stream.cctx.thread_count = limits.DECODER_THREADS
             return stream
     raise Refused(gettext_noop("has no video that this site can read; send it as MP4 with H.264"))
 
 
 def _audio_of(container: InputContainer) -> av.AudioStream | None:
     for stream in container.streams.audio:
-        if stream.codec_context and stream.codec_context.name in _AUDIO_DECODERS:
+        if stream.cctx and stream.cctx.name in _AUDIO_DECODERS:
             return stream
     if container.streams.audio:
         raise Refused(gettext_noop("has sound that this site cannot read; send it as MP4 with AAC"))

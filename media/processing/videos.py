@@ -48,7 +48,7 @@ def _encode_video(source: Path, output: OutputContainer) -> None:
     first_frame = check(source)
     with open_video(source) as (container, video, audio):
         start = start_of(container)
-        video.codec_context.thread_type = "AUTO"
+        video.cctx.thread_type = "AUTO"
         video_track = _VideoTrack(
             output, first_frame, start, video.average_rate, video.sample_aspect_ratio
         )
@@ -83,8 +83,8 @@ class _VideoTrack:
         output: OutputContainer,
         first_frame: av.VideoFrame,
         start: float = 0.0,
-        rate: Fraction | None = None,
-        pixel_shape: Fraction | None = None,
+        rate: av.AVRational | None = None,
+        pixel_shape: av.AVRational | None = None,
     ) -> None:
         self._output, self._start, self._pixel_shape = output, start, pixel_shape or 1
         self._frames, self._last_pts, self._last_duration = 0, -1, 0
@@ -96,9 +96,10 @@ class _VideoTrack:
         self._size = _even(images.fit_size(self._display_size(first_frame), limits.VIDEO_SIDE))
         self._graphs: dict[object, Graph] = {}  # one graph, for the last frame's size and format
 
-        rate = min(rate or Fraction(30), Fraction(limits.VIDEO_FRAME_RATE))
+        # An AVRational is false if it is unknown (0/1), undefined (0/0) or infinite (1/0).
+        rate = min(rate or av.AVRational(30), av.AVRational(limits.VIDEO_FRAME_RATE))
         self._stream = output.add_stream("libx264", rate, _X264_OPTIONS)
-        codec = self._stream.codec_context
+        codec = self._stream.cctx
         codec.width, codec.height = (
             self._size[::-1] if "transpose" in self._rotations else self._size
         )
@@ -229,14 +230,14 @@ def _rotation_filters(frame: av.VideoFrame) -> list[str]:
 def describe(kind: str, path: Path, folder: Path) -> Processed:
     """Saves an encoded video's poster in `folder`, and returns the video's metadata."""
     with open_video(path) as (container, video, audio):
-        size = images.fit_size((video.width, video.height), limits.PREVIEW_SIDE)
+        size = images.fit_size((video.cctx.width, video.cctx.height), limits.PREVIEW_SIDE)
         poster = _poster(container.decode(video), size)
         return Processed(
             kind=kind,
             file=path,
             preview=images.save_preview(poster, folder),
-            width=video.width,
-            height=video.height,
+            width=video.cctx.width,
+            height=video.cctx.height,
             blurhash=images.blurhash_of(poster),
             duration=round((container.duration or 0) / av.time_base, 2),
             has_sound=audio is not None,
@@ -246,7 +247,7 @@ def describe(kind: str, path: Path, folder: Path) -> Processed:
 def _poster(frames: Iterator[av.VideoFrame], size: images.Size) -> Image.Image:
     """Picks the poster, skipping blank frames in the first two seconds, as many videos fade in."""
     for frame in frames:
-        image: Image.Image = frame.to_image(threads=1).resize(size)  # type: ignore[no-untyped-call]
-        if frame.time >= 2 or max(ImageStat.Stat(image).stddev) > _POSTER_CONTRAST:
+        image = frame.to_image(threads=1).resize(size)
+        if (frame.time or 0) >= 2 or max(ImageStat.Stat(image).stddev) > _POSTER_CONTRAST:
             break
     return image

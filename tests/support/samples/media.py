@@ -121,7 +121,7 @@ def video(
         output.metadata.update(title=PLACE, location="+52.5200+013.4050/")
         stream = output.add_stream(codecs[0], rate, width=image.width, height=image.height)
         if hdr_curve:
-            stream.options = {"color_trc": hdr_curve, "color_primaries": "bt2020"}
+            stream.cctx.options = {"color_trc": hdr_curve, "color_primaries": "bt2020"}
         if orientation != 1:
             stream.set_display_rotation(-_ROTATIONS[orientation], hflip=orientation in _MIRRORED)
         if sound:

@@ -270,6 +270,14 @@ def test_a_recording_that_changes_its_size_gets_bars(convert):
     assert shown == [pytest.approx(one, abs=20) for one in ((0, 0, 0), *COLOURS[:2], (0, 0, 0))]
 
 
+@pytest.mark.parametrize("format", ["mp4", "webm"])
+def test_a_video_may_have_invalid_utf8_in_its_metadata(convert, format):
+    content, title = video(format=format), samples.PLACE.encode()
+    assert title in content
+
+    assert convert(content.replace(title, b"\xff" * len(title))).kind == "video"
+
+
 def test_a_trimmed_video_may_state_its_former_length(convert):
     content = bytearray(video(frames=30, sound=False))
     struct.pack_into(">I", content, content.index(b"elst") + 12, 2000)  # milliseconds
