@@ -4,13 +4,17 @@ A wrong sender or password does not prevent the site from starting. Its mails re
 the configuration is corrected.
 """
 
+from email import policy
+from email.errors import MessageDefect, ObsoleteHeaderDefect
+from email.headerregistry import Address
+
 from django.core.exceptions import ImproperlyConfigured
-from django.core.mail.message import sanitize_address
+from django.utils.encoding import punycode
 
 
-def check_login(name: str, user: str, password: str) -> None:
+def check_login(name: str, user: str | None, password: str | None) -> None:
     """Refuses credentials that are not ASCII, which Python's SMTP client cannot send."""
-    if not (user + password).isascii():
+    if not f"{user}{password}".isascii():
         raise ImproperlyConfigured(
             f"{name}: the user and password must be ASCII; choose another password at the server"
         )
@@ -19,7 +23,7 @@ def check_login(name: str, user: str, password: str) -> None:
 def check_sender(name: str, sender: str) -> str:
     """Validates the sender, and returns its e-mail address without the display name."""
     try:
-        email = sanitize_address(sender, "utf-8").rpartition("<")[2].removesuffix(">")
+        email = parse_sender(sender).addr_spec
     except ValueError:
         email = ""
     if "@" not in email:
@@ -28,3 +32,25 @@ def check_sender(name: str, sender: str) -> str:
             f"quote a name with a comma: {name}='\"Tea, Inc\" <tea@example.com>'"
         )
     return email
+
+
+def parse_sender(sender: str) -> Address:
+    """Returns the sender with its domain in ASCII. Raises `ValueError` if it is invalid.
+
+    It accepts an unquoted period in the name, as in `Tea Inc. <tea@example.com>`, which Django's
+    SMTP backend refuses. The result's text has the quotes.
+    """
+    try:
+        _, header = policy.default.header_store_parse("From", sender)
+        [address] = header.addresses
+        if all(map(_is_harmless, header.defects)):
+            return Address(address.display_name, address.username, punycode(address.domain))
+    except ValueError, IndexError, AttributeError, TypeError:  # the parser has no error of its own
+        pass
+    raise ValueError(f'Invalid address "{sender}"')
+
+
+def _is_harmless(defect: MessageDefect) -> bool:
+    """Tolerates old syntax, and a local mailbox such as `webmaster`, which a server completes."""
+    is_local = str(defect) == "addr-spec local part with no domain"
+    return is_local or isinstance(defect, ObsoleteHeaderDefect)

@@ -10,8 +10,10 @@ from ipaddress import ip_address
 from urllib.parse import urlsplit
 
 from django.conf import settings
-from django.core.mail import EmailMessage
-from django.core.mail.backends import smtp
+from django.core.mail import EmailMessage, mailers
+from django.core.mail.backends import console, smtp
+
+from common.mail_checks import parse_sender
 
 
 class Unconfirmed(smtplib.SMTPException):
@@ -56,7 +58,7 @@ class EmailBackend(smtp.EmailBackend):
             context.load_verify_locations(settings.TLS_CA_FILE)
         return context
 
-    def open(self) -> bool | None:
+    def open(self) -> bool:
         if self.connection:
             return False
         try:
@@ -64,10 +66,8 @@ class EmailBackend(smtp.EmailBackend):
             self._encrypt()
             if self.username and self.password and self.connection:
                 self.connection.login(self.username, self.password)
-        except BaseException as error:
+        except BaseException:
             self._disconnect()
-            if self.fail_silently and isinstance(error, OSError):
-                return None
             raise
         return True
 
@@ -80,6 +80,7 @@ class EmailBackend(smtp.EmailBackend):
 
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         for message in email_messages:
+            message.from_email = str(parse_sender(message.from_email))
             message.extra_headers.setdefault("Message-ID", make_msgid(domain=_smtp_hostname()))
             # RFC 3834: no out-of-office replies
             message.extra_headers.setdefault("Auto-Submitted", "auto-generated")
@@ -120,6 +121,17 @@ class EmailBackend(smtp.EmailBackend):
         if self.connection:
             self.connection.close()
         self.connection = None
+
+
+def is_mail_printed() -> bool:
+    """Returns whether mails go to the console, which is the default in development."""
+    return isinstance(mailers.default, console.EmailBackend)
+
+
+def find_smtp_backend() -> EmailBackend | None:
+    """Returns a new, unconnected backend, or None if the site sends no mail over SMTP."""
+    backend = mailers.default
+    return backend if isinstance(backend, EmailBackend) else None
 
 
 def _smtp_hostname() -> str:

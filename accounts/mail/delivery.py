@@ -4,6 +4,8 @@ import logging
 import re
 import smtplib
 from email.header import Header
+from email.message import EmailMessage as MIMEMessage
+from email.policy import default as default_policy
 from enum import Enum, auto
 from typing import Any
 
@@ -18,6 +20,7 @@ from common.smtp import Unconfirmed
 
 log = logging.getLogger(__name__)
 
+_MAX_LINE_BYTES = 998  # RFC 5322, 2.1.1
 # Addresses may have control characters and encoded words (RFC 2047). Python's mail library fails on
 # them, or decodes them to another person's address.
 _UNDELIVERABLE_PATTERN = re.compile(r"=\?|[\x00-\x1f\x7f]")
@@ -46,23 +49,40 @@ class Outcome(Enum):
     UNCONFIRMED = auto()  # the server may have accepted the mail, but did not confirm it
 
 
-class _UnfoldedMessage(EmailMessage):
-    """Keeps each header on one line, because mail providers may ignore a folded URL."""
+class _Message(EmailMessage):
+    """Keeps URLs and the subject as they are written, where Python's mail library would not."""
 
-    def message(self, *args: Any, **kwargs: Any) -> Any:
-        message = super().message(*args, **kwargs)
-        message.policy = message.policy.clone(max_line_length=998)  # the limit of RFC 5322
+    def message(self, *, policy: Any = default_policy) -> MIMEMessage:
+        # By default, a line of over 78 bytes makes the text quoted-printable, which garbles the
+        # links of a printed mail.
+        fits = all(len(line) <= _MAX_LINE_BYTES for line in self.body.encode().splitlines())
+        body_policy = policy.clone(max_line_length=_MAX_LINE_BYTES) if fits else policy
+        message = super().message(policy=body_policy)
+
+        message.policy = policy.clone(refold_source="none")  # writes raw headers unchanged
+        if url := self.extra_headers.get("List-Unsubscribe"):
+            # Folding would turn a long URL into encoded words, which mail providers ignore.
+            _replace_with_raw(message, "List-Unsubscribe", url)
+        if "=?" in self.subject:
+            # A mail program would decode this text as an encoded word (RFC 2047).
+            encoded = Header(str(self.subject), "utf-8", header_name="Subject").encode()
+            _replace_with_raw(message, "Subject", encoded)
         return message
+
+
+def _replace_with_raw(message: MIMEMessage, name: str, value: str) -> None:
+    del message[name]
+    message.set_raw(name, value)
 
 
 def _build_message(subject: str, text: str, email: str, unsubscribe_url: str) -> EmailMessage:
     if not unsubscribe_url:
-        return EmailMessage(subject, text, to=[email])
+        return _Message(subject, text, to=[email])
     headers = {  # RFC 8058
         "List-Unsubscribe": f"<{iri_to_uri(unsubscribe_url)}>",
         "List-Unsubscribe-Post": "List-Unsubscribe=One-Click",
     }
-    return _UnfoldedMessage(subject, text, to=[email], headers=headers)
+    return _Message(subject, text, to=[email], headers=headers)
 
 
 def deliver(
@@ -75,7 +95,7 @@ def deliver(
     if not is_deliverable(email):
         return _drop_undeliverable(username)
     try:
-        _build_message(_escape_subject(subject), text, email, unsubscribe_url).send()
+        _build_message(subject, text, email, unsubscribe_url).send()
     except Unconfirmed as error:
         log.warning("the mail to @%s may be lost: %s", username, error)
         return Outcome.UNCONFIRMED
@@ -121,11 +141,6 @@ def _drop_undeliverable(username: str) -> Outcome:
 def _check_quota(response: str) -> None:
     if is_quota_exceeded(response):
         raise QuotaExceeded(f"the site's quota at the mail server is used up: {response}") from None
-
-
-def _escape_subject(subject: str) -> str:
-    """Encodes a subject that a mail program would otherwise decode (RFC 2047)."""
-    return Header(subject, "utf-8").encode(linesep="") if "=?" in subject else subject
 
 
 def is_deliverable(email: str) -> bool:

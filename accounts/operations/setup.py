@@ -1,10 +1,9 @@
 """Operations on the checklist that a new site shows to its superusers."""
 
-from django.conf import settings
-
 from accounts import permissions, selectors, services
 from accounts.mail import lateness, texts
 from accounts.models import User
+from common.smtp import is_mail_printed
 from hydration.shapes import Json
 from operations.declaring import SignedIn, operation
 
@@ -13,8 +12,7 @@ from operations.declaring import SignedIn, operation
 def get_setup(caller: SignedIn) -> Json:
     """Returns whether each step is done. `steps` is None once the checklist has ended."""
     steps = selectors.find_setup_steps(_get_administrator(caller))
-    prints_mail = ".console." in settings.EMAIL_BACKEND  # the default in development
-    sends_email = texts.can_send() and not prints_mail
+    sends_email = texts.can_send() and not is_mail_printed()
     has_late_mails = bool(steps and sends_email and lateness.count_late())
     return {"steps": steps, "sends_email": sends_email, "has_late_mails": has_late_mails}
 

@@ -7,7 +7,6 @@ the mail server.
 from collections.abc import Callable
 from datetime import datetime, timedelta
 from functools import partial
-from typing import TypeVar
 
 from django.conf import settings
 from django.db.models import Exists, Q, QuerySet
@@ -43,7 +42,7 @@ _MIN_RETRY_DELAY, _MAX_RETRY_DELAY = timedelta(minutes=1), timedelta(minutes=30)
 # The lease lasts longer than any delivery. If a relay is killed while it sends a mail, the mail is
 # retried when the lease expires.
 _LEASE_DURATION = timedelta(
-    seconds=settings.EMAIL_CONFIRMATION_SECONDS + 20 * settings.EMAIL_TIMEOUT
+    seconds=settings.EMAIL_CONFIRMATION_SECONDS + 20 * settings.EMAIL_TIMEOUT_SECONDS
 )
 _BATCH_SIZE = 100
 # It is longer than `pacing.QUOTA_PAUSE`, so that one mail that is always refused blocks no others.
@@ -64,8 +63,6 @@ _MEMBERS_KINDS = {
     *("registered", "corrected", "confirm", "approved", "approved_verified", "unlinked"),
     *UNREAD_KINDS.values(),
 }
-
-Queued = TypeVar("Queued", QueuedMail, ResetRequest)
 
 
 def check_mail_rate(*, email: str, username: str, ip_address: str | None) -> None:
@@ -122,7 +119,9 @@ def queue_unread_mail(kind: str, *, user_id: int, notification_id: int) -> None:
         queue_mail(kind, email=user.email, username=user.username, user_id=user_id)
 
 
-def _select_due(model: type[Queued], now: datetime | Now) -> QuerySet[Queued]:
+def _select_due[Queued: (QueuedMail, ResetRequest)](
+    model: type[Queued], now: datetime | Now
+) -> QuerySet[Queued]:
     """Leaves out the mails of broadcasts, which wait for their turn."""
     rows = model.objects.filter(try_at__lte=now).order_by("try_at")
     return rows.filter(~Q(kind=broadcast.KIND)) if model is QueuedMail else rows
@@ -213,13 +212,17 @@ def _send_unread(mail: QueuedMail) -> Outcome:
     return texts.send(mail.kind, email=user.email, username=user.username, unsubscribe_url=url)
 
 
-def send_due(model: type[Queued], send: Callable[[Queued], Outcome]) -> None:
+def send_due[Queued: (QueuedMail, ResetRequest)](
+    model: type[Queued], send: Callable[[Queued], Outcome]
+) -> None:
     """Sends a batch of due rows, except for the mails of broadcasts."""
     for row in _select_due(model, timezone.now())[:_BATCH_SIZE]:
         _lease_and_send(row, send)
 
 
-def _lease_and_send(row: Queued, send: Callable[[Queued], Outcome]) -> None:
+def _lease_and_send[Queued: (QueuedMail, ResetRequest)](
+    row: Queued, send: Callable[[Queued], Outcome]
+) -> None:
     """Leases the row first, so that no other relay takes it.
 
     A mail that the server did not confirm is sent only once more, since a retry may duplicate it.
@@ -243,7 +246,7 @@ def _lease_and_send(row: Queued, send: Callable[[Queued], Outcome]) -> None:
         queryset.delete()
 
 
-def _choose_next_try(row: Queued) -> datetime:
+def _choose_next_try[Queued: (QueuedMail, ResetRequest)](row: Queued) -> datetime:
     """Returns the time of the next try. The delay is a quarter of the mail's age, within bounds."""
     now = timezone.now()
     age = now - (row.created_at if isinstance(row, QueuedMail) else row.asked_at)

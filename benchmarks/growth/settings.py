@@ -9,4 +9,4 @@ from twitter_project.settings.test import *  # noqa: F403
 ALLOWED_HOSTS = ["testserver", "our.example"]
 ADMIN_TWO_FACTOR = False
 LINK_PREVIEWS = True  # the handlers queue fetches, which never run
-EMAIL_BACKEND = "django.core.mail.backends.dummy.EmailBackend"
+MAILERS = {"default": {"BACKEND": "django.core.mail.backends.dummy.EmailBackend"}}

@@ -2,11 +2,11 @@
 
 import redis
 from django.conf import settings
-from django.core import mail
 from django.core.management.base import CommandError
 from django.db import DatabaseError, connection
 
 from common.errors import one_line
+from common.smtp import find_smtp_backend
 from upkeep.container_advice import advise_on_mail_host
 from upkeep.variable_sources import describe
 
@@ -58,12 +58,15 @@ def check_redis(*, must_be_empty: bool) -> None:
 
 def check_mail_server() -> None:
     """Connects to the mail server and logs in, without sending a mail."""
+    backend = find_smtp_backend()
+    if backend is None:
+        return
     try:
-        with mail.get_connection():
+        with backend:
             pass
     except OSError as error:
         remedy = advise_on_mail_host(
-            str(settings.EMAIL_HOST), error, otherwise="correct the URL or the password"
+            backend.host, error, otherwise="correct the URL or the password"
         )
         raise CommandError(
             f"EMAIL_URL: can't log in to the mail server ({one_line(error)}); "

@@ -1,5 +1,6 @@
 """E-mail, for confirmations and forgotten passwords. Without a server, mails are only printed."""
 
+from typing import Any
 from urllib.parse import unquote
 
 from django.core.exceptions import ImproperlyConfigured
@@ -11,7 +12,7 @@ from .environment import env
 # password.
 DEFAULT_FROM_EMAIL: str = env.str("EMAIL_FROM", "microblog@localhost")
 EMAIL_URL: str | None = env.str("EMAIL_URL", "") or None
-EMAIL_TIMEOUT = 10  # seconds
+EMAIL_TIMEOUT_SECONDS = 10
 # How long to wait for the response to a mail's text: RFC 5321, 4.5.3.2.6
 EMAIL_CONFIRMATION_SECONDS = 600
 # The time between two mails of *Notify everybody*. A busy relay sends one in each tick at most, so
@@ -19,13 +20,24 @@ EMAIL_CONFIRMATION_SECONDS = 600
 BROADCAST_GAP_SECONDS: int = env.int("BROADCAST_GAP_SECONDS", 2)
 if not 2 <= BROADCAST_GAP_SECONDS <= 3600:
     raise ImproperlyConfigured("BROADCAST_GAP_SECONDS: must be from 2 to 3600")
-if EMAIL_URL:
-    _parts = check_url("EMAIL_URL", EMAIL_URL, SMTP_PORTS)
-    EMAIL_BACKEND = "common.smtp.EmailBackend"
-    EMAIL_HOST = _parts.hostname
-    EMAIL_PORT: int = _parts.port or SMTP_PORTS[_parts.scheme]
-    EMAIL_HOST_USER = unquote(_parts.username or "")
-    EMAIL_HOST_PASSWORD = unquote(_parts.password or "")
-    EMAIL_USE_TLS, EMAIL_USE_SSL = _parts.scheme == "smtp+tls", _parts.scheme == "smtps"
-else:
-    EMAIL_BACKEND = "django.core.mail.backends.console.EmailBackend"
+
+
+def smtp_mailer(url: str) -> dict[str, Any]:
+    """Returns the entry of MAILERS for the mail server at this URL."""
+    parts = check_url("EMAIL_URL", url, SMTP_PORTS)
+    return {
+        "BACKEND": "common.smtp.EmailBackend",
+        "OPTIONS": {
+            "host": parts.hostname,
+            "port": parts.port or SMTP_PORTS[parts.scheme],
+            "username": unquote(parts.username or ""),
+            "password": unquote(parts.password or ""),
+            "use_tls": parts.scheme == "smtp+tls",
+            "use_ssl": parts.scheme == "smtps",
+            "timeout": EMAIL_TIMEOUT_SECONDS,
+        },
+    }
+
+
+_CONSOLE_MAILER = {"BACKEND": "django.core.mail.backends.console.EmailBackend"}
+MAILERS = {"default": smtp_mailer(EMAIL_URL) if EMAIL_URL else _CONSOLE_MAILER}

@@ -58,7 +58,8 @@ if not (GRPC_TLS or GRPC_TOKEN_KEYS):
 DEFAULT_FROM_EMAIL = env.str("EMAIL_FROM", "")
 if REQUIRE_CONFIRMED_EMAIL and not DEFAULT_FROM_EMAIL:
     raise ImproperlyConfigured("REQUIRE_CONFIRMED_EMAIL needs EMAIL_FROM, or nobody could confirm")
-EMAIL_BACKEND = "common.smtp.EmailBackend"
+# Production never prints mails, because their links would reach the log.
+MAILERS = {"default": smtp_mailer(EMAIL_URL or "smtp://localhost")}
 SITE_URL = SITE_URL or f"https://{ALLOWED_HOSTS[0]}"
 
 ACCESS_LOG = env.bool("ACCESS_LOG", True)

@@ -20,7 +20,7 @@ from accounts.models import DroppedMails, QueuedMail
 from common.addresses import is_loopback
 from common.errors import one_line
 from common.mail_checks import check_login, check_sender
-from common.smtp import EmailBackend
+from common.smtp import EmailBackend, find_smtp_backend, is_mail_printed
 from upkeep import variable_sources
 from upkeep.container_advice import advise_on_mail_host
 from upkeep.doctor.findings import Finding
@@ -37,7 +37,7 @@ _QUOTA_REMEDY = "raise the quota at your mail provider, or raise BROADCAST_GAP_S
 
 
 def check_mail() -> Iterator[Finding]:
-    if not texts.can_send() or ".console." in settings.EMAIL_BACKEND:
+    if not texts.can_send() or is_mail_printed():
         text = "no e-mail is sent, so nobody can confirm an address"
         if settings.PASSWORD_LOGIN:
             text += " or reset a password without an administrator"
@@ -45,24 +45,25 @@ def check_mail() -> Iterator[Finding]:
             text += ", and applicants get no answer"
         yield Finding("mail", text, "set EMAIL_FROM and EMAIL_URL", is_warning=True)
         return
+    backend = find_smtp_backend()
     try:
         sender = check_sender("EMAIL_FROM", settings.DEFAULT_FROM_EMAIL)
-        check_login("EMAIL_URL", settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD)
+        if backend:
+            check_login("EMAIL_URL", backend.username, backend.password)
     except ImproperlyConfigured as error:
         remedy = f"correct the variable, and restart the site{mention(COMMANDS.restart)}"
         yield Finding("mail", variable_sources.add_to_message(str(error)), remedy)
         return
-    if settings.EMAIL_URL:
-        yield from _check_server(sender)
+    if backend and settings.EMAIL_URL:
+        yield from _check_server(backend, sender)
     with suppress(Error):  # the database's own check reports it
         yield from check_mail_queue()
 
 
-def _check_server(sender: str) -> Iterator[Finding]:
+def _check_server(backend: EmailBackend, sender: str) -> Iterator[Finding]:
     """Runs an SMTP session up to RCPT TO, without sending a mail."""
-    host = str(settings.EMAIL_HOST)
-    server = f"[{host}]:{settings.EMAIL_PORT}" if ":" in host else f"{host}:{settings.EMAIL_PORT}"
-    backend = EmailBackend()
+    host = backend.host
+    server = f"[{host}]:{backend.port}" if ":" in host else f"{host}:{backend.port}"
     try:
         backend.open()
         refusal = _offer_mail(backend, sender)

@@ -20,6 +20,7 @@ from accounts.services.mailing import send_due
 from common.errors import Unavailable
 from tests.support.servers.certificates import Authority
 from tests.support.servers.mail_server import MailServer
+from twitter_project.settings.email import smtp_mailer
 from upkeep.doctor.findings import Finding
 from upkeep.doctor.mail import check_mail
 
@@ -31,9 +32,8 @@ RELAY_DENIED = "554 5.7.1 <dora@example.org>: Relay access denied"
 @pytest.fixture
 def server(settings: Settings) -> Iterator[MailServer]:
     with MailServer().running() as running:
-        settings.EMAIL_BACKEND = "common.smtp.EmailBackend"
         settings.EMAIL_URL = f"smtp://127.0.0.1:{running.port}"
-        settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", running.port
+        settings.MAILERS = {"default": smtp_mailer(settings.EMAIL_URL)}
         settings.SITE_URL = "https://tea.example.com"
         settings.DEFAULT_FROM_EMAIL = "Tea <tea@example.com>"
         yield running
@@ -44,8 +44,13 @@ def authority(server: MailServer, settings: Settings, tmp_path: Path) -> Authori
     """The server offers STARTTLS and the site logs in, but does not trust this authority yet."""
     authority = Authority(tmp_path)
     server.certificate = authority.issue("mail")
-    settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD = "tea", "leaves"
+    set_options(settings, username="tea", password="leaves")
     return authority
+
+
+def set_options(settings: Settings, **options: object) -> None:
+    """Changes the mailer that the fixture `server` has configured."""
+    settings.MAILERS["default"]["OPTIONS"].update(options)
 
 
 def queue(age: timedelta = timedelta(0)) -> None:
@@ -76,7 +81,7 @@ def test_a_mail_names_the_site_and_asks_for_no_automatic_reply(server: MailServe
 
 
 def test_a_slow_confirmation_makes_no_copy(server: MailServer, settings: Settings) -> None:
-    settings.EMAIL_TIMEOUT = 0.5
+    set_options(settings, timeout=0.5)
     server.on_mail = lambda _: threading.Event().wait(0.6)  # the server's slowness
     queue()
 
@@ -242,7 +247,8 @@ def test_the_password_is_encrypted_where_the_server_offers_it(
 def test_smtps_trusts_the_configured_authority(
     server: MailServer, authority: Authority, settings: Settings
 ) -> None:
-    server.begins_with_tls = settings.EMAIL_USE_SSL = True
+    server.begins_with_tls = True
+    set_options(settings, use_ssl=True)
     settings.TLS_CA_FILE = authority.file
     queue()
 
@@ -269,7 +275,7 @@ def test_without_usable_tls_the_mail_goes_out_and_doctor_warns(
 def test_required_tls_never_falls_back(
     server: MailServer, authority: Authority, settings: Settings
 ) -> None:
-    settings.EMAIL_USE_TLS = True
+    set_options(settings, use_tls=True)
     queue()
 
     with pytest.raises(Unavailable, match="certificate"):
@@ -290,7 +296,7 @@ def test_doctor_finds_a_wrong_password(server: MailServer, authority: Authority)
 def test_doctor_finds_a_closed_port(server: MailServer, settings: Settings) -> None:
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
-        settings.EMAIL_PORT = closed.getsockname()[1]
+        set_options(settings, port=closed.getsockname()[1])
 
         assert find_advice().is_problem
 
@@ -298,8 +304,8 @@ def test_doctor_finds_a_closed_port(server: MailServer, settings: Settings) -> N
 def test_doctor_finds_starttls_against_a_tls_port(
     server: MailServer, authority: Authority, settings: Settings
 ) -> None:
-    server.begins_with_tls = settings.EMAIL_USE_TLS = True
-    settings.EMAIL_TIMEOUT = 0.1
+    server.begins_with_tls = True
+    set_options(settings, use_tls=True, timeout=0.1)
 
     assert "smtps://" in find_advice().remedy
 
@@ -311,16 +317,20 @@ def test_doctor_counts_late_links(server: MailServer) -> None:
 
 
 @pytest.mark.parametrize(
-    ("setting", "value", "variable"),
+    ("password", "sender", "variable"),
     [
-        ("EMAIL_HOST_PASSWORD", "blätter", "EMAIL_URL"),
-        ("DEFAULT_FROM_EMAIL", "Tea, Inc <a@example.com>", "EMAIL_FROM"),
+        ("blätter", "a@example.com", "EMAIL_URL"),
+        ("leaves", "Tea, Inc <a@example.com>", "EMAIL_FROM"),
+        ("leaves", "Tea <a@example.com>\nBcc: b@example.com", "EMAIL_FROM"),
+        ("leaves", "jürgen@example.com", "EMAIL_FROM"),
+        ("leaves", "tea@", "EMAIL_FROM"),
     ],
 )
 def test_an_unusable_variable_is_named_and_loses_no_mail(
-    authority: Authority, settings: Settings, setting: str, value: str, variable: str
+    authority: Authority, settings: Settings, password: str, sender: str, variable: str
 ) -> None:
-    setattr(settings, setting, value)
+    set_options(settings, password=password)
+    settings.DEFAULT_FROM_EMAIL = sender
     queue()
 
     with pytest.raises(Unavailable, match=f"^{variable}: "):

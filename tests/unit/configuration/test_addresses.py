@@ -109,9 +109,10 @@ def test_the_scheme_of_a_mail_server_says_how_it_encrypts(
 ) -> None:
     found = read_settings({"EMAIL_URL": f"{scheme}://{_CREDENTIALS}@one"})
 
-    assert (found["EMAIL_HOST"], found["EMAIL_PORT"]) == ("one", port)
-    assert (found["EMAIL_HOST_USER"], found["EMAIL_HOST_PASSWORD"]) == ("me@one", "b/c")
-    assert (found["EMAIL_USE_TLS"], found["EMAIL_USE_SSL"]) == (has_starttls, has_tls)
+    options = found["MAILERS"]["default"]["OPTIONS"]
+    assert (options["host"], options["port"]) == ("one", port)
+    assert (options["username"], options["password"]) == ("me@one", "b/c")
+    assert (options["use_tls"], options["use_ssl"]) == (has_starttls, has_tls)
 
 
 def test_a_variable_of_an_earlier_version_is_ignored_with_a_warning() -> None:

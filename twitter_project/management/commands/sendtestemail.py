@@ -7,6 +7,7 @@ from django.core.management.commands import sendtestemail
 from common.email_domains import with_ascii_domain
 from common.errors import one_line
 from common.mail_checks import check_login, check_sender
+from common.smtp import find_smtp_backend, is_mail_printed
 from upkeep.container_advice import advise_on_mail_host
 from upkeep.program import PROGRAM
 
@@ -16,16 +17,19 @@ class Command(sendtestemail.Command):
 
     def handle(self, *args: Any, **options: Any) -> None:
         check_sender("EMAIL_FROM", settings.DEFAULT_FROM_EMAIL)
-        check_login("EMAIL_URL", settings.EMAIL_HOST_USER, settings.EMAIL_HOST_PASSWORD)
+        host = "localhost"
+        if backend := find_smtp_backend():
+            check_login("EMAIL_URL", backend.username, backend.password)
+            host = backend.host
         options["email"] = [with_ascii_domain(email) for email in options["email"]]
         try:
             super().handle(*args, **options)
         except (OSError, ValueError) as error:
             remedy = advise_on_mail_host(
-                str(settings.EMAIL_HOST), error, otherwise=f"`{PROGRAM} doctor` checks EMAIL_URL"
+                host, error, otherwise=f"`{PROGRAM} doctor` checks EMAIL_URL"
             )
             raise CommandError(f"the mail was not sent: {one_line(error)}; {remedy}") from None
-        if ".console." in settings.EMAIL_BACKEND:
+        if is_mail_printed():
             self.stdout.write("The mail was only printed, because EMAIL_URL is not set.")
         elif options["verbosity"]:
-            self.stdout.write(f"{settings.EMAIL_HOST} accepted the mail.")
+            self.stdout.write(f"{host} accepted the mail.")

@@ -167,11 +167,11 @@ def test_a_site_without_a_sender_says_so(api: APIClient, alice: User, settings: 
 @pytest.fixture
 def mail_server(settings: Settings) -> Iterator[socket.socket]:
     """Listens, and answers nobody."""
-    settings.EMAIL_BACKEND = "common.smtp.EmailBackend"
-    settings.EMAIL_TIMEOUT = 0.2
     with socket.create_server(("127.0.0.1", 0)) as server:
         server.settimeout(10)
-        settings.EMAIL_HOST, settings.EMAIL_PORT = server.getsockname()
+        host, port = server.getsockname()
+        options = {"host": host, "port": port, "timeout": 0.2}
+        settings.MAILERS = {"default": {"BACKEND": "common.smtp.EmailBackend", "OPTIONS": options}}
         yield server
 
 

@@ -20,11 +20,6 @@ TYPED = "juergen@müller.de"
 STORED = "juergen@xn--mller-kva.de"
 
 
-@pytest.fixture(autouse=True)
-def _mail(settings: Settings) -> None:
-    settings.EMAIL_BACKEND = "django.core.mail.backends.locmem.EmailBackend"
-
-
 def register(email: str) -> int:
     body = {"email": email, "username": "juergen", "password": PASSWORD}
     return Client().post("/users/register", body, content_type="application/json").status_code
