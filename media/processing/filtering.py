@@ -31,7 +31,7 @@ def run(graph: Graph, frame: av.VideoFrame | av.AudioFrame | None) -> Iterator[A
     while True:
         try:
             yield graph.pull()
-        except (BlockingIOError, EOFError):
+        except BlockingIOError, EOFError:
             return
 
 
