@@ -194,9 +194,14 @@ class UserAdmin(LargeTableAdmin):
     def get_queryset(self, request: HttpRequest) -> QuerySet[User]:
         return with_roles(super().get_queryset(request))
 
-    def get_action_choices(self, request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
+    def get_action_choices(
+        self,
+        request: HttpRequest,
+        default_choices: Any = None,
+        action_location: admin.ActionLocation = admin.ActionLocation.CHANGE_LIST,
+    ) -> Any:
         """Warns in the name of the action, because it has no form."""
-        choices = super().get_action_choices(request, *args, **kwargs)
+        choices = super().get_action_choices(request, default_choices, action_location)
         if settings.FEDERATION == "off":
             return choices
         warning = _("Suspend the selected members (remote people lose their follows)")
