@@ -13,6 +13,7 @@ from django.conf import settings
 from django.core.mail import EmailMessage, mailers
 from django.core.mail.backends import console, smtp
 
+from common import tls
 from common.mail_checks import parse_sender
 
 
@@ -53,10 +54,7 @@ class EmailBackend(smtp.EmailBackend):
 
     @cached_property
     def ssl_context(self) -> ssl.SSLContext:
-        context = ssl.create_default_context()
-        if settings.TLS_CA_FILE:
-            context.load_verify_locations(settings.TLS_CA_FILE)
-        return context
+        return tls.make_context(settings.TLS_CA_FILE)
 
     def open(self) -> bool:
         if self.connection:

@@ -42,7 +42,7 @@ def server(settings: Settings) -> Iterator[MailServer]:
 @pytest.fixture
 def authority(server: MailServer, settings: Settings, tmp_path: Path) -> Authority:
     """The server offers STARTTLS and the site logs in, but does not trust this authority yet."""
-    authority = Authority(tmp_path)
+    authority = Authority(tmp_path, is_minimal=True)
     server.certificate = authority.issue("mail")
     set_options(settings, username="tea", password="leaves")
     return authority

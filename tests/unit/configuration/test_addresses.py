@@ -95,8 +95,8 @@ def test_a_cluster_has_a_url_for_each_node() -> None:
 
     assert found["REDIS_IS_CLUSTER"]
     assert found["REDIS_NODES"] == [
-        "rediss://:b%40c@one:1/0?ssl_cert_reqs=none",
-        "rediss://:b%40c@two/0?ssl_cert_reqs=none",
+        "rediss://:b%40c@one:1/0?ssl_cert_reqs=none&ssl_exclude_verify_flags=VERIFY_X509_STRICT",
+        "rediss://:b%40c@two/0?ssl_cert_reqs=none&ssl_exclude_verify_flags=VERIFY_X509_STRICT",
     ]
 
 
