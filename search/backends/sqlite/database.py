@@ -107,7 +107,7 @@ class Database:
                 fcntl.flock(stack.enter_context(self._marker.open()), fcntl.LOCK_SH)
                 if not self.path.exists():
                     self._marker.unlink()
-            connection = sqlite3.connect(self.path, _TIMEOUT_SECONDS, isolation_level=None)
+            connection = sqlite3.connect(self.path, timeout=_TIMEOUT_SECONDS, isolation_level=None)
             file = _OpenFile(connection, self._find_inode())
             try:
                 connection.execute("PRAGMA journal_mode = WAL")
