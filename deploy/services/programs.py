@@ -15,6 +15,7 @@ from pathlib import Path
 from deploy.local.errors import DeployError
 
 ELASTICSEARCH_SOURCES = Path(__file__).parent / "elasticsearch"
+CLIENT_PINS_DIR = Path(__file__).parent / "clients"
 JDK_VERSIONS = range(17, 22)  # Elasticsearch 8.11 supports these
 POSTGRES_TOOLS = (
     *("initdb", "postgres", "psql", "createdb"),
@@ -131,14 +132,18 @@ def get_cache() -> Path:
 
 
 def get_folder(download: str) -> Path:
-    """Returns a download's cache folder, which is specific to the OS release and architecture."""
+    """Returns a download's cache folder, which is specific to the OS release and architecture.
+
+    A client's folder is also specific to its pins, so that changed pins cause a new download.
+    """
     cache = get_cache()
+    name = f"{download}-{_hash_pins(download)}" if download in CLIENTS else download
     if download in ("postgresql", "patroni") and os.geteuid() == 0:
         # PostgreSQL refuses to run as root, and no other user can enter root's home.
         cache = Path("/var/cache") / cache.name
     release = read_release()
     system = [release.get("ID"), release.get("VERSION_CODENAME"), platform.machine()]
-    return cache / "-".join(filter(None, system)) / download
+    return cache / "-".join(filter(None, system)) / name
 
 
 def list_library_folders(root: Path) -> list[Path]:
@@ -163,6 +168,16 @@ def get_elasticsearch_home() -> Path:
         digest.update(source.relative_to(ELASTICSEARCH_SOURCES).as_posix().encode())
         digest.update(source.read_bytes())
     return get_cache() / f"elasticsearch-8.11.0-{digest.hexdigest()[:12]}"
+
+
+def _hash_pins(client: str) -> str:
+    """Includes Python's minor version for PyPI's packages, because some of them are compiled."""
+    if client in FROM_NPM:
+        pins = (CLIENT_PINS_DIR / client / "package-lock.json").read_text()
+    else:
+        files = sorted(CLIENT_PINS_DIR.glob(f"{client}*.txt"))
+        pins = sys.implementation.cache_tag + "".join(file.read_text() for file in files)
+    return hashlib.sha256(pins.encode()).hexdigest()[:12]
 
 
 def _first_existing(paths: Iterable[Path | None]) -> Path | None:
