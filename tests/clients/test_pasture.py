@@ -17,8 +17,9 @@ from tweets.models import Tweet
 
 pytestmark = [pytest.mark.long, pytest.mark.django_db]
 
-NUM_INPUTS = 262
+NUM_INPUTS = 322
 DROPPED = {
+    "html_bad 6": "empty",  # It has only a script.
     "html_tags 27": "empty",  # It has only a script.
     "necessary_properties 2": "malformed",  # It has no id.
     "necessary_properties 4": "wrong_origin",  # It has no author.
@@ -28,11 +29,12 @@ DROPPED = {
     "object_types 9": "unsupported",  # Profile
     "object_types 10": "unsupported",  # Relationship
     "object_types 11": "unsupported",  # Tombstone
-    "object_types 14": "unsupported",  # It has no type.
+    "object_types 15": "unsupported",  # It has no type.
 }
 TEXTS = {
     "attachments 10": "Recipe\nURL",
-    "hashtags 8": "text\n\n#CamelCase",
+    "hashtags 8": "tag '#CamelCase'",
+    "hashtags 14": "broken url parameter\n\n#test",
     "html_tags 30": "Audio\nhttps://HOST/assets/cow_moo.mp3",
     "object_types 1": "name\n\nsummary\nURL",
 }
