@@ -49,7 +49,7 @@ class Fedify:
         type: str,
         object: str | list[str],
         *,
-        to: "Account",
+        to: Account,
         sender: str = "dora",
         **fields: str,
     ) -> str:
@@ -58,7 +58,7 @@ class Fedify:
             "send", sender=sender, recipient=to.uri, type=type, object=object, **fields
         )
 
-    def receive(self, type: str, sender: "Account", skip: str = "") -> dict[str, Any]:
+    def receive(self, type: str, sender: Account, skip: str = "") -> dict[str, Any]:
         """Waits for the sender's next verified activity, which must have this type."""
 
         def read_new() -> list[dict[str, Any]]:
@@ -72,7 +72,7 @@ class Fedify:
         assert activity["type"] == type, activity
         return activity
 
-    def follow(self, account: "Account", sender: str = "dora") -> str:
+    def follow(self, account: Account, sender: str = "dora") -> str:
         follow_uri = self.send("Follow", account.uri, to=account, sender=sender)
         assert self.receive("Accept", account)["object"]["id"] == follow_uri
         return follow_uri

@@ -14,7 +14,7 @@ from deploy.local import claims
 def rolled_back() -> Iterator[None]:
     """Empties Redis before the block, and rolls back the block's database writes after it."""
     claims.empty_redis(redis_client())
-    points = {using: transaction.savepoint(using) for using in aliases()}
+    points = {using: transaction.savepoint_create(using) for using in aliases()}
     yield
     for using, point in points.items():
         transaction.savepoint_rollback(point, using)

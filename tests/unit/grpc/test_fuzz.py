@@ -150,7 +150,7 @@ def find_failing(name: str, usual: dict[Any, object]) -> Iterator[dict[str, obje
     made = message_factory.GetMessageClass(method.input_type)
     options: dict[str, str] = {}
     for request in with_one_extreme(method.input_type, usual):
-        before = transaction.savepoint()
+        before = transaction.savepoint_create()
         status, details = answer(handler, made(**request).SerializeToString(), name)
         transaction.savepoint_rollback(before)  # each request finds the same rows
         if status not in EXPECTED_STATUSES | STATUSES_OF_PEOPLE:
