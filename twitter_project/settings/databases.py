@@ -15,7 +15,7 @@ def read_database_url(name: str, url: str) -> dict[str, Any]:
     """Returns the entry of `DATABASES` for this URL. Errors name the variable, never the URL."""
     if url.startswith(_SQLITE):
         return {
-            "ENGINE": "django.db.backends.sqlite3",
+            "ENGINE": "common.sqlite3",
             "NAME": url.removeprefix(_SQLITE),
             "CONN_MAX_AGE": 600,
             "OPTIONS": {
