@@ -1,6 +1,5 @@
 """Serves HTTP in worker processes, which granian forks and supervises."""
 
-import multiprocessing
 import os
 import signal
 import socket
@@ -22,6 +21,7 @@ from granian.server.mp import WorkerProcess
 from common import lifecycle
 from common.stop_signals import STOP_SIGNALS, call_on_stop_signal
 from twitter_project import gc_tuning
+from twitter_project.server.header_limit import limit_headers
 
 _WSGI = "twitter_project.wsgi.application"
 _ASGI_HANDLER = "twitter_project.server.asgi_handler.Handler"
@@ -38,8 +38,8 @@ def serve(
     announce: Callable[[], None],
 ) -> None:
     """Serves until SIGTERM or Ctrl-C. Calls `announce` once a worker listens."""
-    # Workers must be forked to inherit the loaded Django. That is not Python's default.
-    multiprocessing.set_start_method("fork", force=True)
+    # Workers must be forked to inherit the loaded Django. granian has no option for that.
+    WorkerProcess._spawn_method = "fork"
     WorkerProcess.is_alive = _is_alive  # type: ignore[method-assign, assignment]
     server = Granian(
         _WSGI,
@@ -119,7 +119,10 @@ def _load_application(threads: int | None) -> Callable[..., Any]:
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
     application: Callable[..., Any] = import_string(_WSGI)
-    return application if threads is None else import_string(_ASGI_HANDLER)(application, threads)
+    if threads is None:
+        return limit_headers(application)
+    handler: Callable[..., Any] = import_string(_ASGI_HANDLER)(application, threads)
+    return handler
 
 
 def _is_alive(worker: WorkerProcess) -> bool:
