@@ -69,7 +69,7 @@ def test_a_password_is_recovered_and_the_site_is_handed_over(
     expect(admin.get_by_role("heading", name="People")).to_be_visible()
     look(alice, "index")
     press(admin, "Members", "link")
-    expect(admin.get_by_role("heading", name="Members")).to_be_visible()
+    expect(admin.get_by_role("heading", name="Members", exact=True)).to_be_visible()
     look(alice, "members")
     admin.goto("/admin/accounts/invitation/add/")
     expect(admin.get_by_text("Time zone: Asia/Tokyo.")).to_be_visible()

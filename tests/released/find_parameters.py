@@ -7,6 +7,7 @@ of `Params`, such as `text` and `flag`.
 import ast
 import inspect
 import textwrap
+from annotationlib import Format, get_annotations
 from collections.abc import Callable, Iterable
 from functools import cache, partial
 from typing import Any, NamedTuple
@@ -58,6 +59,11 @@ def _strictest(schemas: Iterable[Json]) -> Json:
     return max(schemas, key=len)
 
 
+def _returns_params(callee: object) -> bool:
+    annotations = inspect.isfunction(callee) and get_annotations(callee, format=Format.FORWARDREF)
+    return bool(annotations) and annotations.get("return") is Params
+
+
 @cache
 def _parse(function: Callable[..., object]) -> ast.FunctionDef:
     [definition] = ast.parse(textwrap.dedent(inspect.getsource(function))).body
@@ -73,10 +79,12 @@ def _analyze_call(
         function = function.func
     if not inspect.isfunction(function) or function in callers:
         return
-    names = list(inspect.signature(function).parameters)
+    # Some annotations, such as Django's `File[bytes]`, are valid only for the type checker.
+    parameters = inspect.signature(function, annotation_format=Format.FORWARDREF).parameters
+    names = list(parameters)
     variables = {name: [] for name in names} | dict(zip(names, arguments, strict=False)) | keywords
-    for name, annotation in function.__annotations__.items():
-        if annotation is Params and not variables.get(name):
+    for name, parameter in parameters.items():
+        if parameter.annotation is Params and not variables.get(name):
             variables[name] = [_SymbolicParams()]
     walk = _Walk(function, variables, reads, (*callers, function))
     for statement in _parse(function).body:
@@ -169,7 +177,7 @@ class _Walk(ast.NodeVisitor):
                     return [tuple(getattr(owner, method)())]
 
         for callee in self.visit(node.func):
-            if callee is Params or getattr(callee, "__annotations__", {}).get("return") is Params:
+            if callee is Params or _returns_params(callee):
                 return [_SymbolicParams()]
             if getattr(callee, "__module__", "").partition(".")[0] == self._package:
                 _analyze_call(callee, arguments, keywords, self._reads, self._callers)
