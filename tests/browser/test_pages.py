@@ -97,3 +97,15 @@ def test_menus_fit_on_a_phone(open_browser: OpenBrowser) -> None:
 
 def name(path: str) -> str:
     return path.strip("/").replace("/", "_").replace("?", "_") or "index"
+
+
+def test_a_changed_count_is_in_the_name_of_its_button(open_browser: OpenBrowser) -> None:
+    page = open_browser().page
+    page.goto("/about/design")
+    actions = page.locator('[data-actions="1"]').first
+    show = """async num_likes => (await import("/static/web/counts.js")).showCounts(
+      {id: "1", num_likes, num_replies: 0, num_reposts: 0, num_quotes: 0})"""
+
+    for number, text in [(1234, "1.2K"), (2_500_000, "2.5M"), (0, "0"), (7, "7")]:
+        page.evaluate(show, number)
+        assert actions.locator(".like").get_attribute("aria-label") == f"Like, {text} so far"

@@ -29,8 +29,9 @@ export function showNumber(link, number, word) {
 function showCount(button, number) {
   const text = button?.querySelector("span");
   if (!text) return;
+  const label = button.getAttribute("aria-label").replace(text.textContent || "0", shorten(number) || "0");
+  button.setAttribute("aria-label", label);
   text.textContent = shorten(number);
-  button.setAttribute("aria-label", button.getAttribute("aria-label").replace(/\d+/, number));
 }
 
 export function showCounts({ id, num_likes, num_replies, num_reposts, num_quotes, poll, link_preview }) {
