@@ -21,6 +21,8 @@ from common.smtp import Unconfirmed
 log = logging.getLogger(__name__)
 
 _MAX_LINE_BYTES = 998  # RFC 5322, 2.1.1
+# Python's mail library refuses these in a subject, as it does CR and LF.
+_RARE_LINE_BREAK_PATTERN = re.compile(r"[\v\f\x1c-\x1e\x85\u2028\u2029]")
 # Addresses may have control characters and encoded words (RFC 2047). Python's mail library fails on
 # them, or decodes them to another person's address.
 _UNDELIVERABLE_PATTERN = re.compile(r"=\?|[\x00-\x1f\x7f]")
@@ -76,6 +78,7 @@ def _replace_with_raw(message: MIMEMessage, name: str, value: str) -> None:
 
 
 def _build_message(subject: str, text: str, email: str, unsubscribe_url: str) -> EmailMessage:
+    subject = _RARE_LINE_BREAK_PATTERN.sub(" ", subject)
     if not unsubscribe_url:
         return _Message(subject, text, to=[email])
     headers = {  # RFC 8058

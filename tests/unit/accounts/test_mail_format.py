@@ -42,6 +42,12 @@ def test_a_subject_arrives_as_written(smtp: MailServer, subject: str) -> None:
     assert max(map(len, re.findall(r"=\?utf-8\?[bq]\?\S*\?=", headers))) <= 75  # RFC 2047
 
 
+def test_a_unicode_line_separator_in_a_subject_becomes_a_space(smtp: MailServer) -> None:
+    send("Tea\u2028Club\x85news")
+
+    assert smtp.mails[0]["Subject"] == "Tea Club news"
+
+
 @pytest.mark.parametrize("subject", ["Hello\r\nBcc: emil@example.org", "=?\nBcc: emil@example.org"])
 def test_a_subject_with_a_line_break_is_not_sent(smtp: MailServer, subject: str) -> None:
     send(subject)
