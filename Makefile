@@ -163,7 +163,8 @@ profile: .venv/dev ## draw a flame graph (TARGET=feed, home, mastodon_home, post
 
 # Each step leaves a file in .venv, so make skips it the next time.
 
-.venv/made: .python-version
+# Its name has the version, so that an older environment is replaced.
+.venv/made-3.14:
 	@$(NEW_ENOUGH)
 	@$(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { \
 		echo "$(PYTHON) cannot create a virtual environment; on Debian, run as root: apt-get install -y python3-venv" >&2; exit 1; }
@@ -171,7 +172,7 @@ profile: .venv/dev ## draw a flame graph (TARGET=feed, home, mastodon_home, post
 	@$(PYTHON) -m venv --clear .venv
 	@touch $@
 
-.venv/base: .venv/made requirements/base.txt
+.venv/base: .venv/made-3.14 requirements/base.txt
 	@$(BIN)/python -m deploy.python_packages --compile requirements/base.txt
 	@touch $@
 

@@ -1,6 +1,6 @@
 """Renders one host's configuration files, by filling addresses and passwords into templates.
 
-`python3 -m deploy.hosts.filling FOLDER` takes the values from the environment.
+`python -m deploy.hosts.filling FOLDER` takes the values from the environment.
 """
 
 import argparse
@@ -49,7 +49,7 @@ def _fill(text: str, values: Mapping[str, str]) -> str:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(prog="python3 -m deploy.hosts.filling", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m deploy.hosts.filling", description=__doc__)
     parser.add_argument("folder", type=Path, help="where to write the files")
     folder = parser.parse_args().folder
     try:

@@ -1,4 +1,4 @@
-"""`python3 -m deploy.services`: the command line of `make services`."""
+"""`python -m deploy.services`: the command line of `make services`."""
 
 import argparse
 import sys
@@ -41,7 +41,7 @@ COMMANDS: dict[str, tuple[Callable[[], None], str]] = {
 
 def main() -> int:
     parser = argparse.ArgumentParser(
-        prog="python3 -m deploy.services",
+        prog="python -m deploy.services",
         description=DESCRIPTION,
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )

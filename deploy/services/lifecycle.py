@@ -1,4 +1,4 @@
-"""Starts, stops and installs the servers for `python3 -m deploy.services` and `make test`."""
+"""Starts, stops and installs the servers for `python -m deploy.services` and `make test`."""
 
 import fcntl
 import os

@@ -94,7 +94,7 @@ def get(name: str) -> Path:
 
 def describe_missing(name: str) -> str:
     """Returns one line that names the program and says how to get it."""
-    command = "`python3 -m deploy.services install`"
+    command = "`.venv/bin/python -m deploy.services install`"
     if name in BROWSERS:
         playwright = "`.venv/bin/playwright install chromium`"
         return f"{name} is missing: run {playwright}, or on Debian {command}"

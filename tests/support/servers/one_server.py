@@ -127,7 +127,7 @@ class OneServer:
             environment.mkdir()
             for name in ("bin", "lib", "pyvenv.cfg"):
                 (environment / name).symlink_to(Path(sys.prefix, name))
-        for name in ("made", "base"):
+        for name in ("made-3.14", "base"):
             (environment / name).touch()
 
     def _control(self, action: str, *units: str) -> None:
