@@ -45,9 +45,11 @@ def check_restore() -> Iterator[Finding]:
 
 
 def check_settings() -> Iterator[Finding]:
+    # Django would open the databases, which have checks of their own.
+    messages = checks.run_checks(include_deployment_checks=settings.IS_PRODUCTION, databases=[])
     problems = [
         message
-        for message in checks.run_checks(include_deployment_checks=settings.IS_PRODUCTION)
+        for message in messages
         if message.level >= checks.WARNING and not message.is_silenced()
     ]
     for message in problems:
