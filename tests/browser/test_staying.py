@@ -95,7 +95,7 @@ def test_people_are_unfollowed_with_undo_and_blocked_in_place(open_browser: Open
     alice.post("Sourdough rises")
     page, tweet = bob.page, bob.tweet("Sourdough")
     page.goto(f"/@{alice.username}")
-    for name in (f"Follow @{alice.username}", f"Unfollow @{alice.username}", "Undo"):
+    for name in (f"Follow @{alice.username}", f"Following: Unfollow @{alice.username}", "Undo"):
         page.get_by_role("button", name=name, exact=True).click()
     expect(page.get_by_role("button", name=f"Unfollow @{alice.username}")).to_be_visible()
 

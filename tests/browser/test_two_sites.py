@@ -211,7 +211,7 @@ def suspend_and_lift(alice: Member, dora: Member, admin: Page, domain: str) -> N
     wait_until(lambda: "My new boat" not in alice.page.request.get("/home").text(), WAIT_SECONDS)
 
     admin.locator("#result_list").get_by_role("link", name=domain).click()
-    admin.get_by_role("link", name="Delete").click()
+    admin.get_by_role("button", name="Delete").click()
     press(admin, re.compile("Yes"))
     open_when_it_has(alice.page, "/home", "My new boat")
     dora.visitor.post("Back on the water")
