@@ -5,7 +5,13 @@ from pathlib import Path
 import pytest
 
 from deploy.services import programs
-from tests.support.plugins.programs import require_program
+from tests.support.plugins.programs import _skips_programs, require_program
+
+
+@pytest.fixture(autouse=True)
+def look_for_programs() -> None:
+    """Undoes --without-programs, with which `make test APP=deploy` skips before it looks."""
+    _skips_programs.set(False)
 
 
 def add_program(path: Path) -> Path:
