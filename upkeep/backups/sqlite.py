@@ -22,7 +22,7 @@ _SUFFIXES = ("-wal", "-shm", "-journal", "")
 
 def connect(file: Path, options: str, timeout: float = _TIMEOUT_SECONDS) -> sqlite3.Connection:
     uri = f"{file.resolve().as_uri()}?{options}"
-    return sqlite3.connect(uri, timeout, isolation_level=None, uri=True)
+    return sqlite3.connect(uri, timeout=timeout, isolation_level=None, uri=True)
 
 
 class SqliteSnapshot:
