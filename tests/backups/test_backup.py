@@ -23,7 +23,8 @@ from upkeep import data_lock
 from upkeep.backups import folder as folders
 from upkeep.doctor.configuration import check_restore
 
-pytestmark = pytest.mark.demo
+# A call that this Python deprecates may break backups on the next one.
+pytestmark = [pytest.mark.demo, pytest.mark.filterwarnings("error::DeprecationWarning")]
 
 
 def change_manifest(backup: Path, **values: object) -> None:
