@@ -43,7 +43,7 @@ def parse_sender(sender: str) -> Address:
     try:
         _, header = policy.default.header_store_parse("From", sender)
         [address] = header.addresses
-        if all(map(_is_harmless, header.defects)):
+        if address.username.isascii() and all(map(_is_harmless, header.defects)):
             return Address(address.display_name, address.username, punycode(address.domain))
     except ValueError, IndexError, AttributeError, TypeError:  # the parser has no error of its own
         pass

@@ -147,7 +147,8 @@ def _check_quota(response: str) -> None:
 
 
 def is_deliverable(email: str) -> bool:
-    return not _UNDELIVERABLE_PATTERN.search(email)
+    """Returns whether SMTP can carry the address. Only its domain has a form in ASCII."""
+    return email.rpartition("@")[0].isascii() and not _UNDELIVERABLE_PATTERN.search(email)
 
 
 def format_smtp_response(code: int, reason: bytes | str, email: str) -> str:

@@ -82,6 +82,15 @@ def test_an_international_domain_arrives_in_ascii(smtp: MailServer) -> None:
     assert b"\r\nTo: juergen@xn--mller-kva.de\r\n" in smtp.raw_mails[0]
 
 
+def test_a_mail_to_a_mailbox_that_is_not_ascii_is_dropped(
+    smtp: MailServer, caplog: pytest.LogCaptureFixture
+) -> None:
+    send(email="jürgen@example.org")
+
+    assert smtp.mails == []
+    assert "no mail can reach the address of @dora" in caplog.text
+
+
 def test_a_long_unsubscribe_url_stays_on_one_line(smtp: MailServer) -> None:
     send()
 
