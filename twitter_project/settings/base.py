@@ -5,6 +5,8 @@ Every external backend has a URL in the environment; a backend whose URL is unse
 
 from pathlib import Path
 
+from upkeep.version import describe_version
+
 from .databases import *
 from .email import *
 from .environment import *
@@ -22,6 +24,8 @@ from .security import *
 from .single_sign_on import *
 from .storage import *
 
+# All processes of a site run this version. The lower layers cannot import `upkeep`.
+SITE_VERSION = describe_version()
 DEBUG = False
 IS_PRODUCTION = False
 IS_SET_UP_BY_INIT = False
