@@ -1,17 +1,23 @@
-"""Differences from the released description that do not break clients, each with its reason.
+"""The accepted differences from the released description.
 
-A difference belongs here if the description was wrong, or if the comparison cannot tell that it is
-harmless, as with a wider pattern. A call that worked must keep working, so never list a real break
-here.
-
-The key is the line that `test_interface.py` prints. An entry that matches no line fails the test,
-so the next release empties these tables.
+Each key is a line that `test_interface.py` prints. An entry that matches no line fails the test, so
+the next release empties these tables.
 """
 
+# Differences that break no client, each with its reason. Either the description was wrong, or the
+# comparison cannot tell that the change is harmless, as with a wider pattern.
 CORRECTIONS: dict[str, dict[str, str]] = {
     "http": {},
     "mastodon": {},
-    "grpc": {},
+    "commands": {},
+    "variables": {},
+}
+
+# Breaks that users gain from, each with a quotation of its upgrade step. The quotation names the
+# route, field, flag or variable, and stands in CHANGELOG.md above the last release.
+DELIBERATE_BREAKS: dict[str, dict[str, str]] = {
+    "http": {},
+    "mastodon": {},
     "commands": {},
     "variables": {},
 }

@@ -7,11 +7,9 @@ from typing import Any, NamedTuple
 import yaml
 
 from tests.released import (
-    compare_grpc,
     compare_http,
     compare_inputs,
     describe_commands,
-    describe_grpc,
     describe_http,
     describe_mastodon,
     describe_variables,
@@ -28,9 +26,6 @@ class Interface(NamedTuple):
 INTERFACES = {
     "http": Interface(describe_http.describe, compare_http.find_breaks),
     "mastodon": Interface(describe_mastodon.describe, compare_http.compare_operations),
-    "grpc": Interface(
-        lambda: describe_grpc.describe(read_released("grpc")), compare_grpc.find_breaks
-    ),
     "commands": Interface(describe_commands.describe, compare_inputs.find_breaks),
     "variables": Interface(describe_variables.describe, compare_inputs.find_breaks),
 }
@@ -44,9 +39,7 @@ class _Dumper(yaml.SafeDumper):
 def write(folder: Path, *, commit: str) -> None:
     header = f"# Written by `python -m tests.released.make {commit}`. Do not edit.\n"
     for name, interface in INTERFACES.items():
-        # Innermost mappings take one line, but the protos' description is a single mapping.
-        style = False if name == "grpc" else None
-        text = yaml.dump(interface.describe(), Dumper=_Dumper, default_flow_style=style, width=200)
+        text = yaml.dump(interface.describe(), Dumper=_Dumper, default_flow_style=None, width=200)
         (folder / f"{name}.yaml").write_text(header + text)
 
 

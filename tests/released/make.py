@@ -3,7 +3,6 @@
     python -m tests.released.make COMMIT
 
 The current `describe_*.py` run in a temporary copy of that commit, with the current packages.
-The description of gRPC takes its permanent methods from the one that it replaces.
 """
 
 import argparse
