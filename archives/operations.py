@@ -84,8 +84,6 @@ def send_export(request: HttpRequest) -> HttpResponseBase:
     response=serializers.JobAnswer,
     is_unfinished=_is_unfinished,
     extra_seconds=_MOVE_SECONDS,
-    # The gRPC method that is named after this argument is released, so it stays.
-    essential="deleted_tweets",
     errors=[409],
     request_example={"file": "(the bytes of following_accounts.csv)"},
     response_example=_example(**_EXAMPLE_IMPORT),

@@ -26,7 +26,6 @@ ALLOWED = {
     "moderation/": "answer|answered_at|num_answers|pictures|"
     "answer_action(_suspended)?|(Suspended)?AnswerBody",
     "notifications/": "answer|answered|SHOWN",
-    "tweets/examples.py": "one",
 }
 
 

@@ -16,17 +16,16 @@ def add_operations(service: str, server: Any) -> None:
     """Registers the service's operations with a gRPC server."""
     for kind in ("Reads", "Writes"):
         handlers = {
-            name: _make_handler(operation)
+            operation.name: _make_handler(operation)
             for operation in operations_of(service)
             if operation.kind == kind
-            for name in operation.remote_names
         }
         server.add_generic_rpc_handlers(
             (grpc.method_handlers_generic_handler(f"{service}.{kind}", handlers),)
         )
 
 
-def respond(operation: Operation[Any, Any], arguments: Json, context: Any) -> bytes:
+def _respond(operation: Operation[Any, Any], arguments: Json, context: Any) -> bytes:
     """Returns the JSON of the response to a gRPC call. It is empty for a 204."""
     metadata = dict(context.invocation_metadata())
     with collect_verdicts() as verdicts:
@@ -41,7 +40,7 @@ def respond(operation: Operation[Any, Any], arguments: Json, context: Any) -> by
 
 
 def _make_handler(operation: Operation[Any, Any]) -> grpc.RpcMethodHandler[Any, Any]:
-    return grpc.unary_unary_rpc_method_handler(partial(respond, operation), _read_arguments)
+    return grpc.unary_unary_rpc_method_handler(partial(_respond, operation), _read_arguments)
 
 
 def _read_arguments(body: bytes) -> Json:

@@ -30,7 +30,6 @@ from common.database.transactions import alias
 from common.redis.client import single_use_client
 from common.redis.cluster_state import read_state
 from grpc_services.channels import channel
-from grpc_services.servers import GRPC_SERVICE_NAMES
 from messaging import failure_log
 from messaging.broker import broker, dead_queue
 from messaging.worker import workers
@@ -208,7 +207,7 @@ def is_index_red(client: Elasticsearch) -> bool:
 
 def grpc(url: str, service: str) -> None:
     stub = health_pb2_grpc.HealthStub(channel(service))
-    request = health_pb2.HealthCheckRequest(service=GRPC_SERVICE_NAMES[service][0])
+    request = health_pb2.HealthCheckRequest(service=service)
     reply = stub.Check(request, timeout=_TIMEOUT_SECONDS)
     if reply.status != health_pb2.HealthCheckResponse.SERVING:
         raise RuntimeError(f"{url} is not serving")

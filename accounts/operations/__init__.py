@@ -154,7 +154,6 @@ from accounts.operations.site import (
     get_site_profile,
 )
 from accounts.operations.users import (
-    count_follow_requests,
     delete_account,
     get_account,
     get_public_profiles,

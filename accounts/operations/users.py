@@ -11,7 +11,6 @@ from accounts.profiles import Profile
 from accounts.serializers import ProfilesQuery
 from common.http.lookups import read_ids
 from grpc_services.clients.accounts import User
-from grpc_services.domain.constants import POLICY_CHOICES
 from hydration.read import load_people
 from hydration.shapes import AUTHOR_EXAMPLE, Json, serialize_user
 from operations import responses
@@ -36,7 +35,6 @@ def get_account(caller: SignedIn) -> Json:
     tag="users",
     scope="write",
     body=serializers.ProfileBody,
-    essential=("hides_follows", "federates", *POLICY_CHOICES, "hides_from_search"),
     response=serializers.UserAnswer,
     returns=responses.UserResponse,
     request_example={"display_name": "Alice", "bio": "Writes."},
@@ -149,15 +147,6 @@ def get_public_profiles(caller: NoToken, ids: list[str]) -> Json:
     Gateways call this to get the full profiles of the authors in another operation's response.
     """
     return {"users": list(map(serialize_user, selectors.get_users(list(map(int, ids))).values()))}
-
-
-@operation("GET", internal=True, scope="read")
-def count_follow_requests(caller: SignedIn) -> Json:
-    """Counts the caller's pending follow requests.
-
-    No gateway calls this any more. It stays because it is a released gRPC method.
-    """
-    return {"num_requests": selectors.count_requests(caller.viewer_id)}
 
 
 def _find_owners(names: list[str]) -> dict[str, User]:

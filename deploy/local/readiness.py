@@ -15,7 +15,6 @@ from common.database.transactions import alias
 from common.ids import new_id
 from deploy.local.probes import is_serving, responds
 from deploy.local.processes import Process
-from grpc_services.servers import GRPC_SERVICE_NAMES
 from messaging.worker import workers
 
 # These apply to URLs without a port. ELASTICSEARCH_URL must specify its port.
@@ -64,7 +63,7 @@ def grpc_address(server: Process, service: str) -> str:
     """Returns the address of a `run_grpc_server` process, once it serves."""
     port = server.wait_until(lambda: server.find_in_log(r"\(port (\d+)\)"))
     address = f"127.0.0.1:{port}"
-    server.wait_until(lambda: is_serving(address, GRPC_SERVICE_NAMES[service][0]))
+    server.wait_until(lambda: is_serving(address, service))
     return address
 
 

@@ -63,6 +63,3 @@ def run_concurrently(jobs: Sequence[Callable[[], Any]]) -> list[Any]:
 def kinds(outcomes: list[Any]) -> list[str]:
     """Returns the sorted class names of the outcomes."""
     return sorted(type(outcome).__name__ for outcome in outcomes)
-
-
-at_once = run_concurrently  # the name that the released docs give

@@ -8,13 +8,7 @@ from .environment import SERVICE_HOSTS, env, read_seconds
 GRPC_SERVICERS = {
     "user_service.User": "accounts.servicer.UserServicer",
     "tweet_service.Tweet": "tweets.servicer.TweetServicer",
-    # `people_api` is a frozen proto that exposes operations of five services.
-    "people_api.Accounts": "operations.people_api.AccountsServicer",
-    "people_api.Tweets": "operations.people_api.TweetsServicer",
-    "people_api.Feed": "operations.people_api.FeedServicer",
-    "people_api.Search": "operations.people_api.SearchServicer",
     "notification_service.Notification": "notifications.servicer.NotificationServicer",
-    "people_api.Notifications": "operations.people_api.NotificationsServicer",
     "media_service.Media": "media.servicer.MediaServicer",
     "moderation_service.Moderation": "moderation.servicer.ModerationServicer",
     "federation_service.Federation": "federation.servicer.FederationServicer",

@@ -11,7 +11,7 @@ from common.database.newer_databases import check_databases
 from common.observability import monitor
 from common.postgresql import deadlines
 from common.site.members_only import check_mark_at_start
-from grpc_services.servers import GRPC_SERVICE_NAMES, Server
+from grpc_services.servers import Server
 from messaging.worker_command import stop_on_signals
 
 
@@ -55,8 +55,7 @@ class Command(BaseCommand):
             raise CommandError(f"can't listen on {address}: check that it is free{tls}") from None
         server.start()
         monitor.start(lambda: {**server.ready(), "server": not stop.is_set()})
-        names = ", ".join(name for service in services for name in GRPC_SERVICE_NAMES[service])
-        self.stdout.write(f"serving {names} on {address} (port {server.port})")
+        self.stdout.write(f"serving {', '.join(services)} on {address} (port {server.port})")
         self.stdout.flush()
         stop.wait()
         server.stop()

@@ -155,8 +155,6 @@ def cancelling(name: str, *, times: int) -> Iterator[tuple[grpc.Channel, Any]]:
         ("user_service.User/CheckPassword", 1, 1),
         ("media_service.Media/UploadRemoteAvatar", 1, 1),
         ("user_service.User/SomeNewMethod", 1, 1),
-        ("people_api.Tweets/GetTrends", 1, 2),
-        ("people_api.Tweets/Post", 1, 1),
         ("tweets.Reads/list_trends", 1, 2),
         ("tweets.Writes/post", 1, 1),
     ],
@@ -174,7 +172,7 @@ def test_each_rpc_between_services_declares_whether_it_is_safe_to_repeat():
         for names in GRPC_SERVICE_NAMES.values()
         for name in names
         for method in descriptor_pool.Default().FindServiceByName(name).methods
-        if not (name.startswith("people_api.") or method.GetOptions().HasField("idempotency_level"))
+        if not method.GetOptions().HasField("idempotency_level")
     ]
     assert undeclared == []
 

@@ -97,7 +97,7 @@ def test_any_message_gets_an_expected_status(db: None, name: str) -> None:
     known = {"user": str(follow.follower_id), "tweet": str(tweet.id), "name": "user-1"}
     handler = InProcessChannel(service).handlers[f"/{name}"]
     expected = EXPECTED_STATUSES
-    if name.startswith("people_api.") or method.name == "CheckPassword":
+    if method.name == "CheckPassword":
         expected = expected | STATUSES_OF_PEOPLE
     if "Remote" in method.name:  # these refuse the local user
         expected = expected | {grpc.StatusCode.PERMISSION_DENIED}
