@@ -14,6 +14,7 @@ import orjson
 
 from common import errors
 from common.http.exceptions import to_service_error
+from grpc_services import same_version
 
 log = logging.getLogger(__name__)
 
@@ -80,12 +81,17 @@ def raise_translated(error: grpc.RpcError, service: str) -> NoReturn:
         log.error("%s refuses this process's token: compare GRPC_TOKEN_KEYS of both", service)
         raise errors.Unavailable.of_backend(f"{service} refuses this process's token") from error
     if status is grpc.StatusCode.UNIMPLEMENTED:
-        # This happens during an upgrade. A retry may reach a server of the new version.
-        log.error("%s lacks an RPC, because it runs an older version", service)
-        raise errors.Unavailable.of_backend(f"{service} runs an older version") from error
+        log.error("%s: %s", service, _explain_unimplemented(details or ""))
+        raise errors.Unavailable.of_backend(f"{service} refuses this process's calls") from error
     if error_class := _ERRORS.get(status):
         raise error_class(details or status.name) from error
     raise RuntimeError(f"{service} failed: {status.name} {details}") from error
+
+
+def _explain_unimplemented(details: str) -> str:
+    if details.endswith(same_version.REMEDY):
+        return details
+    return "the gRPC server lacks a method: check that it serves this service, in this version"
 
 
 def _encode(error: errors.ServiceError) -> bytes:

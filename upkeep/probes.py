@@ -29,6 +29,7 @@ from common import embedded_backends
 from common.database.transactions import alias
 from common.redis.client import single_use_client
 from common.redis.cluster_state import read_state
+from grpc_services import same_version
 from grpc_services.channels import channel
 from messaging import failure_log
 from messaging.broker import broker, dead_queue
@@ -208,7 +209,7 @@ def is_index_red(client: Elasticsearch) -> bool:
 def grpc(url: str, service: str) -> None:
     stub = health_pb2_grpc.HealthStub(channel(service))
     request = health_pb2.HealthCheckRequest(service=service)
-    reply = stub.Check(request, timeout=_TIMEOUT_SECONDS)
+    reply = stub.Check(request, timeout=_TIMEOUT_SECONDS, metadata=same_version.metadata())
     if reply.status != health_pb2.HealthCheckResponse.SERVING:
         raise RuntimeError(f"{url} is not serving")
 

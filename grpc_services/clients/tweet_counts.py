@@ -24,8 +24,8 @@ class TweetIncrement:
 def increment_tweets(increments: Collection[TweetIncrement]) -> set[int]:
     """Applies each increment once per idempotency key. Returns the ids of unknown users.
 
-    A single increment is sent with `IncrementTweets`, so it also works with servers that lack the
-    batch RPC.
+    A single increment is sent with the public method `IncrementTweets`, and several with one
+    `IncrementTweetsBatch`.
     """
     requests = [
         pb.IncrementTweetsReq(

@@ -74,7 +74,7 @@ def check_grpc() -> Iterator[Finding]:
             probes.grpc(target, service)
         except Exception:
             variable = settings.GRPC_VARIABLES[service]
-            remedy = f"start run_grpc_server {service}, or correct {variable}"
+            remedy = f"start run_grpc_server {service} in this version, or correct {variable}"
             yield Finding(component, f"{target} does not serve it", remedy)
         else:
             yield Finding(component, f"{target} serves it")

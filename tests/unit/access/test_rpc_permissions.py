@@ -9,7 +9,7 @@ import pytest
 from google.protobuf import message_factory
 from google.protobuf.descriptor import FieldDescriptor, MethodDescriptor
 
-from grpc_services import credentials
+from grpc_services import credentials, same_version
 from grpc_services.generated import (
     federation_service_pb2,
     media_service_pb2,
@@ -140,7 +140,7 @@ def _ask(
     request = message_factory.GetMessageClass(asked)(
         **{field: value for field, value in ids.items() if field in asked.fields_by_name}
     )
-    metadata = None if role == "nobody" else credentials.metadata(service)
+    metadata = same_version.metadata() + (() if role == "nobody" else credentials.metadata(service))
     call = getattr(_STUBS[service](channel), method.name)
     try:
         response = call(request, timeout=10, metadata=metadata)

@@ -177,12 +177,13 @@ def test_each_rpc_between_services_declares_whether_it_is_safe_to_repeat():
     assert undeclared == []
 
 
-def test_an_rpc_that_an_older_server_lacks_is_an_outage():
+def test_a_server_of_another_service_is_an_outage(server, caplog):
     with (
-        cancelling("user_service.User/GetUser", times=0) as (older, _),
-        pytest.raises(errors.Unavailable, match="older version"),
+        network_channel("tweets", target=f"127.0.0.1:{server.port}") as channel,
+        pytest.raises(errors.Unavailable),
     ):
-        call(UserStub(older).FindHidden, pb.FindHiddenReq(), "accounts")
+        call(channel.unary_unary("/tweets.Writes/post"), b"{}", "tweets")
+    assert "tweets: the gRPC server lacks a method: check that it serves this" in caplog.text
 
 
 def test_a_server_reports_its_health_and_its_services(server):

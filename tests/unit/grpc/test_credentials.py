@@ -18,7 +18,7 @@ from grpc_reflection.v1alpha import reflection_pb2, reflection_pb2_grpc
 from common.addresses import is_loopback
 from common.errors import Unavailable
 from deploy.local.conditions import wait_until
-from grpc_services import credentials
+from grpc_services import credentials, same_version
 from grpc_services.channels import network_channel
 from grpc_services.clients.calls import call
 from grpc_services.generated import user_service_pb2 as pb
@@ -95,6 +95,14 @@ def test_a_call_without_a_valid_token_is_refused(settings: Any, serve: Serve, ki
     with grpc.insecure_channel(serve()) as channel:
         assert ask(channel, INVALID_TOKENS[kind]()) is UNAUTHENTICATED
         assert not ask(channel, token()).valid  # a valid one is accepted
+
+
+@pytest.mark.parametrize("path", ["/accounts.Reads/get_account", "/accounts.Writes/register"])
+def test_an_operation_needs_a_token_too(settings: Any, serve: Serve, path: str) -> None:
+    settings.GRPC_TOKEN_KEYS = [KEY]
+    with grpc.insecure_channel(serve()) as channel, pytest.raises(grpc.RpcError) as refused:
+        channel.unary_unary(path)(b"{}", timeout=5, metadata=same_version.metadata())
+    assert refused.value.details() == "the service token is missing or invalid"
 
 
 @pytest.mark.parametrize("scheme", ["bearer", "BEARER"])

@@ -11,6 +11,7 @@ from accounts.models import Follow as FollowRow
 from accounts.models import User as UserRow
 from grpc_services.clients import accounts, tag_follows
 from grpc_services.clients.accounts import Follow, Relation
+from grpc_services.clients.calls import call
 from grpc_services.generated import user_service_pb2 as pb
 from tests.support.factories import FollowFactory, UserFactory
 
@@ -87,7 +88,8 @@ def test_remove_follows_deletes_the_follows_of_a_deleted_account(
     assert accounts.remove_follows(user_id=alice.id)
     assert not accounts.remove_follows(user_id=alice.id)
     assert not FollowRow.objects.exists()
-    assert not accounts.stub().RemoveFollows(pb.RemoveFollowsReq(user_id="x")).found
+    request = pb.RemoveFollowsReq(user_id="x")
+    assert not call(accounts.stub().RemoveFollows, request, "accounts").found
 
 
 def test_follows_of_a_deleted_account_are_no_relation(alice: UserRow, bob: UserRow) -> None:

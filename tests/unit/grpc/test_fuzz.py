@@ -16,6 +16,7 @@ from hypothesis import strategies as st
 
 from accounts.auth import tokens
 from accounts.models import User
+from grpc_services import same_version
 from grpc_services.channels import Context, InProcessChannel
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.errors import to_status
@@ -207,7 +208,9 @@ def test_bytes_that_are_not_a_message_are_an_invalid_argument(
             if of == service and not is_message(message, body):
                 path = f"/{method.containing_service.full_name}/{method.name}"
                 with pytest.raises(grpc.RpcError) as refused:
-                    channel.unary_unary(path, None, None)(body, timeout=10)
+                    channel.unary_unary(path, None, None)(
+                        body, timeout=10, metadata=same_version.metadata()
+                    )
                 assert refused.value.code() is grpc.StatusCode.INVALID_ARGUMENT, path
     server.stop()
 

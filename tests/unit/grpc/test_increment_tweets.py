@@ -9,6 +9,7 @@ from accounts import services
 from accounts.models import User as UserRow
 from common.errors import Malformed
 from grpc_services.clients import accounts, tweet_counts
+from grpc_services.clients.calls import call
 from grpc_services.clients.tweet_counts import TweetIncrement
 from grpc_services.generated import user_service_pb2 as pb
 
@@ -94,7 +95,9 @@ def test_a_malformed_id_is_an_unknown_user(alice: UserRow) -> None:
     assert raised.value.code() is grpc.StatusCode.NOT_FOUND
     known = pb.IncrementTweetsReq(user_id=str(alice.id), delta=1, idempotency_key="1")
     batch = pb.IncrementTweetsBatchReq(increments=[request, known])
-    assert accounts.stub().IncrementTweetsBatch(batch).unknown_user_ids == ["tweet-3"]
+    assert call(accounts.stub().IncrementTweetsBatch, batch, "accounts").unknown_user_ids == [
+        "tweet-3"
+    ]
 
 
 def test_any_number_of_increments_is_counted(alice: UserRow) -> None:

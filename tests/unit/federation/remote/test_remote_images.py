@@ -9,7 +9,7 @@ from common.fediverse.ids import user_uri
 from common.limits import media as media_limits
 from federation.models import Download, SiteState
 from federation.services import jobs
-from grpc_services import credentials
+from grpc_services import credentials, same_version
 from grpc_services.channels import network_channel
 from grpc_services.clients import media, remote_images
 from grpc_services.generated.media_service_pb2 import UploadRemoteImageReq
@@ -124,7 +124,7 @@ def test_the_largest_image_fits_into_a_call(transactional_db, dora):
     try:
         with network_channel("media", target=f"127.0.0.1:{server.port}") as channel:
             response = MediaStub(channel).UploadRemoteImage(
-                request, metadata=credentials.metadata("media")
+                request, metadata=credentials.metadata("media") + same_version.metadata()
             )
     finally:
         server.stop()
