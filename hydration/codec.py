@@ -1,17 +1,15 @@
 """The keys and values of the cache.
 
-- `tweet.2:{entry_id}`: `T<author's id>|<quoted tweet's id>|<audience>|<checksum>\\n<JSON>` for a
+- `tweet.3:{entry_id}`: `T<author's id>|<quoted tweet's id>|<audience>|<checksum>\\n<JSON>` for a
   tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost; `-` for an
   entry that does not exist. The audience is empty if the tweet is unrestricted. Otherwise it is
   `f` (includes the followers) or `r` (recipients only), followed by `,<id>` for each recipient.
-  A poll follows on a third line, and the checksum then begins with `p`. The value ends with a line
-  break. Redis may still hold values of data formats 2 to 4, which lack that line break. They are
-  treated as cache misses, because their recipients, mentions and link previews may differ;
-- `user.2:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
+  A poll follows on a third line;
+- `user.3:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
   suspended or has no account;
-- `marks.2:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
+- `marks.3:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
   `/<round>/` follows, then `a` for its author, and a digit for each chosen option;
-- `relations.2:{feed:{viewer_id}}`: a hash from user ids to flags for the viewer's relation: `f` if
+- `relations.3:{feed:{viewer_id}}`: a hash from user ids to flags for the viewer's relation: `f` if
   the viewer follows the user; `b` if either blocks the other; `m` if the viewer mutes the user,
   followed by any expiry as a Unix time; `w` if the viewer has muted words; `r` if the viewer hides
   the user's reposts; `-` for none of these.
@@ -19,8 +17,8 @@
 A key may also hold a lease (`L…`, see `hydration.leases`) or junk: a corrupt value, which the
 checksum detects. Both are treated as cache misses.
 
-The number in the key names is the version of these formats. Raise it if the previous release would
-misread a new value, because both use the same Redis during an upgrade.
+The number in the key names is the version of these formats. Raise it when a format changes, because
+Redis keeps the values of the last release for an hour after an upgrade.
 """
 
 import re
@@ -41,7 +39,7 @@ from hydration.polls import Ballot
 from hydration.shapes import MARKS, serialize_author, serialize_facts, serialize_recipients
 from hydration.visibility import Audience, audience_of
 
-VERSION = 2
+VERSION = 3
 
 _GONE = b"-"
 _BOOL = (b"false", b"true")
@@ -164,10 +162,8 @@ def encode_entry(entry_id: int, entry: Entry | None) -> bytes:
         return b"R%d|%d" % (entry.tweet_id, entry.user_id)
     quoted = b"" if entry.quote_of is None else b"%d" % entry.quote_of
     head = b"%d|%b|%b" % (entry.user_id, quoted, _encode_audience(entry.audience))
-    body, kind = entry.json + b"\n", b""
-    if entry.poll:
-        body, kind = b"%b%b\n" % (body, polls.dump(entry.poll).encode()), b"p"
-    return b"T%b|%b%d\n%b" % (head, kind, crc32(body, crc32(head)), body)
+    body = b"%b\n%b" % (entry.json, polls.dump(entry.poll).encode()) if entry.poll else entry.json
+    return b"T%b|%d\n%b" % (head, crc32(body, crc32(head)), body)
 
 
 def encode_user(user_id: int, json: bytes | None) -> bytes:
@@ -229,14 +225,12 @@ def decode_user(users: dict[int, bytes | None], user_id: int, value: bytes | Non
 
 
 def _parse_entry(entry_id: int, value: bytes) -> Entry | None:
-    if value[:1] == b"T" and value.endswith(b"\n"):
+    if value[:1] == b"T":
         line, _, json = value[1:].partition(b"\n")
         head, _, checksum = line.rpartition(b"|")
-        if checksum.removeprefix(b"p") != b"%d" % crc32(json, crc32(head)):
+        if checksum != b"%d" % crc32(json, crc32(head)):
             return None
         json, _, poll = json.partition(b"\n")
-        if poll and b'"shows_voters":' not in poll:
-            return None  # release 0.5.0 wrote it, and may have dropped the flag that warns voters
         author, quoted, audience = head.split(b"|")
         return Entry(
             int(author),

@@ -29,11 +29,8 @@ _AVATAR_SVG = """<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 48 48" wid
 
 
 def avatar_of(user: UserSummary) -> str:
-    """Returns the URL of the user's uploaded avatar, or otherwise of the default avatar.
-
-    `avatar_url` is missing from an author that data format 2 left in the cache.
-    """
-    return user.get("avatar_url") or drawn_avatar_of(user["id"])
+    """Returns the URL of the user's uploaded avatar, or otherwise of the default avatar."""
+    return user["avatar_url"] or drawn_avatar_of(user["id"])
 
 
 def drawn_avatar_of(user_id: int | str) -> str:

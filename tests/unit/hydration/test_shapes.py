@@ -1,7 +1,6 @@
 """Shapes agree with their examples, and assembled JSON agrees with shapes."""
 
 from typing import Any
-from zlib import crc32
 
 import orjson
 import pytest
@@ -150,11 +149,3 @@ def test_a_cached_relation_says_what_the_rule_needs(relation: Relation) -> None:
 @pytest.mark.parametrize("junk", [b"", b"L1234", b"junk", b"ff", b"bm", b"m-1"])
 def test_a_relation_that_is_a_lease_or_junk_is_not_cached(junk: bytes) -> None:
     assert decode_relation(junk) is None
-
-
-def test_a_tweet_that_format_4_cached_counts_as_not_cached() -> None:
-    shown = shown_tweet()
-    head, json = b"%d||" % shown.user_id, original_of(shown).json
-    old = b"T%b|%d\n%b" % (head, crc32(json, crc32(head)), json)
-
-    assert assemble_cached(10, row_of(shown, entry=old)) is None

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from typing import Any
-from zlib import crc32
 
 import pytest
 from django.db import IntegrityError, connection
@@ -11,8 +10,6 @@ from accounts import services as accounts
 from accounts.models import Block, User
 from common.chat_ids import chat_id_of
 from common.database.transactions import atomic
-from common.redis.client import redis_client
-from hydration.codec import tweet_key
 from tests.support.factories import UserFactory
 from tests.support.features.drafts import DRAFTS, body_of, later, make_due, save, schedule
 from tests.support.features.messages import history, ids_of, readers, refusal, send
@@ -334,7 +331,7 @@ def test_an_edit_under_a_block_is_not_shown_to_that_reader(people: People) -> No
     assert len(history(id, carol)) == TweetVersion.objects.count() + 1
 
 
-# These tests cover the cached values of format 3, and the guards for a rollback to it.
+# These tests cover the guards for a rollback to format 3.
 
 
 def test_a_row_with_recipients_takes_no_mentions(people: People) -> None:
@@ -361,15 +358,3 @@ def test_a_draft_with_recipients_is_deleted_only_by_code_that_knows_them(people:
     with pytest.raises(IntegrityError), atomic("tweets"):  # noqa: PT012 the check is deferred
         Draft.objects.all().delete()
         connection.check_constraints()
-
-
-def test_a_message_that_an_older_process_cached_is_read_again(people: People) -> None:
-    alice, bob, _ = people
-    id = send(alice, "hello", bob)
-    head, json = b"%d||m" % alice.id, b'{"id":"%d"' % id
-    bob.client.get(f"/tweets?ids={id}")
-    redis_client().set(tweet_key(id), b"T%b|%d\n%b" % (head, crc32(json, crc32(head)), json))
-
-    [tweet] = bob.client.get(f"/tweets?ids={id}").json()["tweets"]
-
-    assert tweet["content"] == "hello"

@@ -10,14 +10,12 @@ from django.test import Client
 from accounts.models import User
 from accounts.services import update_profile
 from grpc_services.clients.tweets import Tweet
-from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE
 from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
 from tests.unit.web.conftest import Visit
 from tests.unit.web.test_sharing import read_preview
 from tweets.services import post_tweet
 from web.display import avatars
-from web.display.cards import render_card
 
 
 def post(user: User, **options: Any) -> Tweet:
@@ -60,15 +58,6 @@ def test_a_picture_replaces_the_drawn_avatar(alice: User, visit: Visit, drain: D
 
     assert drawn not in client.get("/@alice").text
     assert read_preview(client, "/@alice")["image"].endswith(client.get("/avatars/me")["Location"])
-
-
-def test_a_card_takes_an_author_that_format_2_left_in_redis() -> None:
-    old = TWEET_EXAMPLE | {"content": "", "author": dict(AUTHOR_EXAMPLE)}
-    del old["author"]["avatar_url"]
-
-    card = render_card(old | {"quote_of": "1", "quoted": old}, viewer_id=None)
-
-    assert avatars.drawn_avatar_of(old["user_id"]) in card
 
 
 def test_a_new_drawing_needs_a_new_version() -> None:
