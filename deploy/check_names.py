@@ -20,7 +20,7 @@ REPLACEMENTS = {
 # The exceptions, by the path prefix under which they are allowed. These names are stored, public,
 # or prescribed by a library.
 ALLOWED = {
-    "": r"[A-Z]\w*Answer|RefreshPictures|ShowNotifications|picture_id|"
+    "": r"[A-Z]\w*Answer|picture_id|"
     "show_facets|show_full_result_count|show_hidden_initial",
     "mastodon_api/": "most_recent_notification_id|picture",
     "moderation/": "answer|answered_at|num_answers|pictures|"

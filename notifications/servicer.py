@@ -23,14 +23,14 @@ class NotificationServicer(Base):
             ]
         )
 
-    def ShowNotifications(
-        self, request: pb.ShowNotificationsReq, context: grpc.ServicerContext
-    ) -> pb.ShowNotificationsRes:
+    def SerializeNotifications(
+        self, request: pb.SerializeNotificationsReq, context: grpc.ServicerContext
+    ) -> pb.SerializeNotificationsRes:
         """Returns the JSON of each notification, as its recipient sees it."""
         json_by_id = serialize_for_recipients(read_ids("ids", request.ids))
-        return pb.ShowNotificationsRes(
+        return pb.SerializeNotificationsRes(
             notifications=[
-                pb.ShownNotification(id=str(id), json=json) for id, json in json_by_id.items()
+                pb.SerializedNotification(id=str(id), json=json) for id, json in json_by_id.items()
             ]
         )
 

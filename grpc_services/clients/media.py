@@ -18,7 +18,7 @@ rows alone decide whether an upload is in use, so a crash at any step leaves not
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from functools import cache
 from typing import Any, Literal
 
@@ -66,9 +66,6 @@ class Attachment:
             "focus": {"x": self.focus_x, "y": self.focus_y},
             "duration": self.duration,
         }
-
-
-_FIELDS = frozenset(field.name for field in fields(Attachment))
 
 
 def claim(ids: Sequence[int], *, owner_id: int, purpose: Purpose) -> tuple[Attachment, ...]:
@@ -127,13 +124,10 @@ def dump(attachments: Sequence[Attachment]) -> str:
 
 
 def load(stored: str | None) -> tuple[Attachment, ...]:
-    """Reads the result of `dump`. Ignores the fields of newer versions."""
+    """Reads the result of `dump`."""
     if not stored:
         return ()
-    return tuple(
-        Attachment(**{name: values[name] for name in _FIELDS & values.keys()})
-        for values in orjson.loads(stored)
-    )
+    return tuple(Attachment(**values) for values in orjson.loads(stored))
 
 
 def dump_one(attachment: Attachment | None) -> str:

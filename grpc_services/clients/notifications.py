@@ -38,8 +38,8 @@ def get_unread(user_ids: Collection[int]) -> dict[int, Unread]:
 def serialize_notifications(ids: Collection[int]) -> dict[int, bytes]:
     """Returns each notification as the API's JSON for its recipient. Omits hidden ones."""
     responses = call_batches(
-        stub().ShowNotifications,
-        lambda batch: pb.ShowNotificationsReq(ids=map(str, batch)),
+        stub().SerializeNotifications,
+        lambda batch: pb.SerializeNotificationsReq(ids=map(str, batch)),
         ids,
         SERVICE,
         size=NOTIFICATIONS_PER_CALL,

@@ -1,6 +1,6 @@
 """A tweet's poll, as the tweets service stores and sends it."""
 
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from datetime import UTC, datetime
 
 import orjson
@@ -11,7 +11,7 @@ MAX_OPTION_LENGTH = constants.MAX_POLL_OPTION_LENGTH
 MAX_REMOTE_OPTION_LENGTH = 200
 DEFAULT_SECONDS = 24 * 3600
 MAX_SECONDS = constants.MAX_POLL_SECONDS
-# The `expires_at` of a remote poll without an end. Release 0.6.0 keeps it, but would drop a flag.
+# The `expires_at` of a remote poll without an end. It is stored, and the API shows it.
 NO_END = datetime(3000, 1, 1, tzinfo=UTC)
 
 
@@ -26,8 +26,7 @@ class Poll:
     num_voters: int = 0
     multiple: bool = False  # a voter may choose several options
     hide_totals: bool = False  # until the poll ends
-    # Readers see who chose what, and votes can change. It is set only when the poll starts. After a
-    # rollback, 0.5.0 drops it whenever it writes the poll, which then is secret for good.
+    # Readers see who chose what, and votes can change. It is set only when the poll starts.
     shows_voters: bool = False
     ended: bool = False
     is_final: bool = False  # its own server has closed this remote poll
@@ -37,19 +36,16 @@ class Poll:
     exact_names: tuple[str, ...] = ()
 
 
-_FIELDS = frozenset(field.name for field in fields(Poll))
-
-
 def dump(poll: Poll | None) -> str:
     """Returns one line of JSON for a text column or a protobuf string; empty without a poll."""
     return orjson.dumps(poll).decode() if poll else ""
 
 
 def load(stored: str | bytes | None) -> Poll | None:
-    """Reads the result of `dump`. Ignores the fields of newer versions."""
+    """Reads the result of `dump`."""
     if not stored:
         return None
-    values = {name: value for name, value in orjson.loads(stored).items() if name in _FIELDS}
+    values = orjson.loads(stored)
     return Poll(
         options=tuple(values.pop("options")),
         votes=tuple(values.pop("votes")),

@@ -41,7 +41,7 @@ RESULT = Mapper(UploadResult, media_service_pb2.UploadRemoteImageRes)
 def with_focus(url: str, x: float, y: float) -> str:
     """Writes an image's focal point into its URL's fragment, which no request sends.
 
-    The stored records of a file cannot get another field, because release 0.6.0 fails on it.
+    Stored posts and waiting activities have the focal point in this form.
     """
     return f"{url}#focus={x:.2f},{y:.2f}"
 

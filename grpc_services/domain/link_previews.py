@@ -7,7 +7,7 @@
    `tweet.preview_changed`.
 """
 
-from dataclasses import dataclass, fields, replace
+from dataclasses import dataclass, replace
 from hashlib import sha256
 from urllib.parse import urlsplit
 
@@ -52,9 +52,6 @@ class LinkPreview:
         return f"Link preview ({self.host}): {self.title}\n{self.description}".strip()
 
 
-_FIELDS = frozenset(field.name for field in fields(LinkPreview))
-
-
 def as_card(preview: LinkPreview) -> LinkPreview:
     """Returns a copy with the URL that readers open, and the host of that same URL.
 
@@ -76,11 +73,8 @@ def dump(preview: LinkPreview | None) -> str:
 
 
 def load(stored: str | None) -> LinkPreview | None:
-    """Reads the result of `dump`, and ignores the fields of newer versions."""
-    if not stored:
-        return None
-    values = orjson.loads(stored)
-    return LinkPreview(**{name: values[name] for name in _FIELDS & values.keys()})
+    """Reads the result of `dump`."""
+    return LinkPreview(**orjson.loads(stored)) if stored else None
 
 
 def key_of(url: str) -> str:

@@ -25,7 +25,7 @@ _sym_db = _symbol_database.Default()
 from grpc_services.generated import own_data_pb2 as grpc__services_dot_generated_dot_own__data__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n2grpc_services/generated/notification_service.proto\x12\x14notification_service\x1a&grpc_services/generated/own_data.proto\" \n\x0cGetUnreadReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"I\n\x0cUnreadStruct\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x12\n\nnum_unread\x18\x02 \x01(\x03\x12\x14\n\x0cnum_messages\x18\x03 \x01(\x03\"B\n\x0cGetUnreadRes\x12\x32\n\x06unread\x18\x01 \x03(\x0b\x32\".notification_service.UnreadStruct\"#\n\x14ShowNotificationsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"-\n\x11ShownNotification\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0c\n\x04json\x18\x02 \x01(\x0c\"V\n\x14ShowNotificationsRes\x12>\n\rnotifications\x18\x01 \x03(\x0b\x32\'.notification_service.ShownNotification\"$\n\x10\x46indAddressedReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"$\n\x10\x46indAddressedRes\x12\x10\n\x08user_ids\x18\x01 \x03(\t2\xff\x02\n\x0cNotification\x12X\n\tGetUnread\x12\".notification_service.GetUnreadReq\x1a\".notification_service.GetUnreadRes\"\x03\x90\x02\x01\x12p\n\x11ShowNotifications\x12*.notification_service.ShowNotificationsReq\x1a*.notification_service.ShowNotificationsRes\"\x03\x90\x02\x01\x12\x64\n\rFindAddressed\x12&.notification_service.FindAddressedReq\x1a&.notification_service.FindAddressedRes\"\x03\x90\x02\x01\x12=\n\nGetOwnData\x12\x14.own_data.OwnDataReq\x1a\x14.own_data.OwnDataRes\"\x03\x90\x02\x01\x62\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n2grpc_services/generated/notification_service.proto\x12\x14notification_service\x1a&grpc_services/generated/own_data.proto\" \n\x0cGetUnreadReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"I\n\x0cUnreadStruct\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x12\n\nnum_unread\x18\x02 \x01(\x03\x12\x14\n\x0cnum_messages\x18\x03 \x01(\x03\"B\n\x0cGetUnreadRes\x12\x32\n\x06unread\x18\x01 \x03(\x0b\x32\".notification_service.UnreadStruct\"(\n\x19SerializeNotificationsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"2\n\x16SerializedNotification\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0c\n\x04json\x18\x02 \x01(\x0c\"`\n\x19SerializeNotificationsRes\x12\x43\n\rnotifications\x18\x01 \x03(\x0b\x32,.notification_service.SerializedNotification\"$\n\x10\x46indAddressedReq\x12\x10\n\x08user_ids\x18\x01 \x03(\t\"$\n\x10\x46indAddressedRes\x12\x10\n\x08user_ids\x18\x01 \x03(\t2\x8e\x03\n\x0cNotification\x12X\n\tGetUnread\x12\".notification_service.GetUnreadReq\x1a\".notification_service.GetUnreadRes\"\x03\x90\x02\x01\x12\x7f\n\x16SerializeNotifications\x12/.notification_service.SerializeNotificationsReq\x1a/.notification_service.SerializeNotificationsRes\"\x03\x90\x02\x01\x12\x64\n\rFindAddressed\x12&.notification_service.FindAddressedReq\x1a&.notification_service.FindAddressedRes\"\x03\x90\x02\x01\x12=\n\nGetOwnData\x12\x14.own_data.OwnDataReq\x1a\x14.own_data.OwnDataRes\"\x03\x90\x02\x01\x62\x06proto3')
 
 _globals = globals()
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, _globals)
@@ -34,8 +34,8 @@ if not _descriptor._USE_C_DESCRIPTORS:
   DESCRIPTOR._loaded_options = None
   _globals['_NOTIFICATION'].methods_by_name['GetUnread']._loaded_options = None
   _globals['_NOTIFICATION'].methods_by_name['GetUnread']._serialized_options = b'\220\002\001'
-  _globals['_NOTIFICATION'].methods_by_name['ShowNotifications']._loaded_options = None
-  _globals['_NOTIFICATION'].methods_by_name['ShowNotifications']._serialized_options = b'\220\002\001'
+  _globals['_NOTIFICATION'].methods_by_name['SerializeNotifications']._loaded_options = None
+  _globals['_NOTIFICATION'].methods_by_name['SerializeNotifications']._serialized_options = b'\220\002\001'
   _globals['_NOTIFICATION'].methods_by_name['FindAddressed']._loaded_options = None
   _globals['_NOTIFICATION'].methods_by_name['FindAddressed']._serialized_options = b'\220\002\001'
   _globals['_NOTIFICATION'].methods_by_name['GetOwnData']._loaded_options = None
@@ -46,16 +46,16 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_UNREADSTRUCT']._serialized_end=223
   _globals['_GETUNREADRES']._serialized_start=225
   _globals['_GETUNREADRES']._serialized_end=291
-  _globals['_SHOWNOTIFICATIONSREQ']._serialized_start=293
-  _globals['_SHOWNOTIFICATIONSREQ']._serialized_end=328
-  _globals['_SHOWNNOTIFICATION']._serialized_start=330
-  _globals['_SHOWNNOTIFICATION']._serialized_end=375
-  _globals['_SHOWNOTIFICATIONSRES']._serialized_start=377
-  _globals['_SHOWNOTIFICATIONSRES']._serialized_end=463
-  _globals['_FINDADDRESSEDREQ']._serialized_start=465
-  _globals['_FINDADDRESSEDREQ']._serialized_end=501
-  _globals['_FINDADDRESSEDRES']._serialized_start=503
-  _globals['_FINDADDRESSEDRES']._serialized_end=539
-  _globals['_NOTIFICATION']._serialized_start=542
-  _globals['_NOTIFICATION']._serialized_end=925
+  _globals['_SERIALIZENOTIFICATIONSREQ']._serialized_start=293
+  _globals['_SERIALIZENOTIFICATIONSREQ']._serialized_end=333
+  _globals['_SERIALIZEDNOTIFICATION']._serialized_start=335
+  _globals['_SERIALIZEDNOTIFICATION']._serialized_end=385
+  _globals['_SERIALIZENOTIFICATIONSRES']._serialized_start=387
+  _globals['_SERIALIZENOTIFICATIONSRES']._serialized_end=483
+  _globals['_FINDADDRESSEDREQ']._serialized_start=485
+  _globals['_FINDADDRESSEDREQ']._serialized_end=521
+  _globals['_FINDADDRESSEDRES']._serialized_start=523
+  _globals['_FINDADDRESSEDRES']._serialized_end=559
+  _globals['_NOTIFICATION']._serialized_start=562
+  _globals['_NOTIFICATION']._serialized_end=960
 # @@protoc_insertion_point(module_scope)

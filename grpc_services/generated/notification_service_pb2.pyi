@@ -85,7 +85,7 @@ class GetUnreadRes(_message.Message):
 Global___GetUnreadRes: _TypeAlias = GetUnreadRes  # noqa: Y015
 
 @_typing.final
-class ShowNotificationsReq(_message.Message):
+class SerializeNotificationsReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
     IDS_FIELD_NUMBER: _builtins.int
@@ -102,10 +102,10 @@ class ShowNotificationsReq(_message.Message):
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
-Global___ShowNotificationsReq: _TypeAlias = ShowNotificationsReq  # noqa: Y015
+Global___SerializeNotificationsReq: _TypeAlias = SerializeNotificationsReq  # noqa: Y015
 
 @_typing.final
-class ShownNotification(_message.Message):
+class SerializedNotification(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
     ID_FIELD_NUMBER: _builtins.int
@@ -124,19 +124,19 @@ class ShownNotification(_message.Message):
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
-Global___ShownNotification: _TypeAlias = ShownNotification  # noqa: Y015
+Global___SerializedNotification: _TypeAlias = SerializedNotification  # noqa: Y015
 
 @_typing.final
-class ShowNotificationsRes(_message.Message):
+class SerializeNotificationsRes(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
     NOTIFICATIONS_FIELD_NUMBER: _builtins.int
     @_builtins.property
-    def notifications(self) -> _containers.RepeatedCompositeFieldContainer[Global___ShownNotification]: ...
+    def notifications(self) -> _containers.RepeatedCompositeFieldContainer[Global___SerializedNotification]: ...
     def __init__(
         self,
         *,
-        notifications: _abc.Iterable[Global___ShownNotification] | None = ...,
+        notifications: _abc.Iterable[Global___SerializedNotification] | None = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
@@ -144,7 +144,7 @@ class ShowNotificationsRes(_message.Message):
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
-Global___ShowNotificationsRes: _TypeAlias = ShowNotificationsRes  # noqa: Y015
+Global___SerializeNotificationsRes: _TypeAlias = SerializeNotificationsRes  # noqa: Y015
 
 @_typing.final
 class FindAddressedReq(_message.Message):

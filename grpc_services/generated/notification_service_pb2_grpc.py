@@ -41,10 +41,10 @@ class NotificationStub:
                 request_serializer=grpc__services_dot_generated_dot_notification__service__pb2.GetUnreadReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.GetUnreadRes.FromString,
                 _registered_method=True)
-        self.ShowNotifications = channel.unary_unary(
-                '/notification_service.Notification/ShowNotifications',
-                request_serializer=grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsReq.SerializeToString,
-                response_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsRes.FromString,
+        self.SerializeNotifications = channel.unary_unary(
+                '/notification_service.Notification/SerializeNotifications',
+                request_serializer=grpc__services_dot_generated_dot_notification__service__pb2.SerializeNotificationsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.SerializeNotificationsRes.FromString,
                 _registered_method=True)
         self.FindAddressed = channel.unary_unary(
                 '/notification_service.Notification/FindAddressed',
@@ -69,7 +69,7 @@ class NotificationServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
-    def ShowNotifications(self, request, context):
+    def SerializeNotifications(self, request, context):
         """Serializes notifications as the HTTP API does. Omits notifications that their recipients may
         not see now; 1,000 ids at most.
         """
@@ -99,10 +99,10 @@ def add_NotificationServicer_to_server(servicer, server):
                     request_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.GetUnreadReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_notification__service__pb2.GetUnreadRes.SerializeToString,
             ),
-            'ShowNotifications': grpc.unary_unary_rpc_method_handler(
-                    servicer.ShowNotifications,
-                    request_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsReq.FromString,
-                    response_serializer=grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsRes.SerializeToString,
+            'SerializeNotifications': grpc.unary_unary_rpc_method_handler(
+                    servicer.SerializeNotifications,
+                    request_deserializer=grpc__services_dot_generated_dot_notification__service__pb2.SerializeNotificationsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_notification__service__pb2.SerializeNotificationsRes.SerializeToString,
             ),
             'FindAddressed': grpc.unary_unary_rpc_method_handler(
                     servicer.FindAddressed,
@@ -154,7 +154,7 @@ class Notification:
             _registered_method=True)
 
     @staticmethod
-    def ShowNotifications(request,
+    def SerializeNotifications(request,
             target,
             options=(),
             channel_credentials=None,
@@ -167,9 +167,9 @@ class Notification:
         return grpc.experimental.unary_unary(
             request,
             target,
-            '/notification_service.Notification/ShowNotifications',
-            grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsReq.SerializeToString,
-            grpc__services_dot_generated_dot_notification__service__pb2.ShowNotificationsRes.FromString,
+            '/notification_service.Notification/SerializeNotifications',
+            grpc__services_dot_generated_dot_notification__service__pb2.SerializeNotificationsReq.SerializeToString,
+            grpc__services_dot_generated_dot_notification__service__pb2.SerializeNotificationsRes.FromString,
             options,
             channel_credentials,
             insecure,

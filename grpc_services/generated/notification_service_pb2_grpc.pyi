@@ -36,7 +36,7 @@ class NotificationStub:
     def __new__(cls, channel: _aio.Channel) -> NotificationAsyncStub: ...
     GetUnread: _grpc.UnaryUnaryMultiCallable[_notification_service_pb2.GetUnreadReq, _notification_service_pb2.GetUnreadRes]
     """Returns the unread count of each user who has unread notifications; 1,000 users at most."""
-    ShowNotifications: _grpc.UnaryUnaryMultiCallable[_notification_service_pb2.ShowNotificationsReq, _notification_service_pb2.ShowNotificationsRes]
+    SerializeNotifications: _grpc.UnaryUnaryMultiCallable[_notification_service_pb2.SerializeNotificationsReq, _notification_service_pb2.SerializeNotificationsRes]
     """Serializes notifications as the HTTP API does. Omits notifications that their recipients may
     not see now; 1,000 ids at most.
     """
@@ -52,7 +52,7 @@ class NotificationAsyncStub(NotificationStub):
     def __init__(self, channel: _aio.Channel) -> None: ...
     GetUnread: _aio.UnaryUnaryMultiCallable[_notification_service_pb2.GetUnreadReq, _notification_service_pb2.GetUnreadRes]  # type: ignore[assignment]
     """Returns the unread count of each user who has unread notifications; 1,000 users at most."""
-    ShowNotifications: _aio.UnaryUnaryMultiCallable[_notification_service_pb2.ShowNotificationsReq, _notification_service_pb2.ShowNotificationsRes]  # type: ignore[assignment]
+    SerializeNotifications: _aio.UnaryUnaryMultiCallable[_notification_service_pb2.SerializeNotificationsReq, _notification_service_pb2.SerializeNotificationsRes]  # type: ignore[assignment]
     """Serializes notifications as the HTTP API does. Omits notifications that their recipients may
     not see now; 1,000 ids at most.
     """
@@ -73,11 +73,11 @@ class NotificationServicer(metaclass=_abc_1.ABCMeta):
         """Returns the unread count of each user who has unread notifications; 1,000 users at most."""
 
     @_abc_1.abstractmethod
-    def ShowNotifications(
+    def SerializeNotifications(
         self,
-        request: _notification_service_pb2.ShowNotificationsReq,
+        request: _notification_service_pb2.SerializeNotificationsReq,
         context: _ServicerContext,
-    ) -> _typing.Union[_notification_service_pb2.ShowNotificationsRes, _abc.Awaitable[_notification_service_pb2.ShowNotificationsRes]]:
+    ) -> _typing.Union[_notification_service_pb2.SerializeNotificationsRes, _abc.Awaitable[_notification_service_pb2.SerializeNotificationsRes]]:
         """Serializes notifications as the HTTP API does. Omits notifications that their recipients may
         not see now; 1,000 ids at most.
         """

@@ -257,9 +257,7 @@ class GetUsersRes(_message.Message):
 
     @_builtins.property
     def former_usernames(self) -> _containers.ScalarMap[_builtins.str, _builtins.str]:
-        """The ids of the users who had a requested name before. Such names are also listed as withheld,
-        for older clients.
-        """
+        """The ids of the users who had a requested name before."""
 
     def __init__(
         self,
@@ -1441,7 +1439,7 @@ class GetPageLanguagesRes(_message.Message):
 Global___GetPageLanguagesRes: _TypeAlias = GetPageLanguagesRes  # noqa: Y015
 
 @_typing.final
-class RefreshPicturesReq(_message.Message):
+class RefreshImagesReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
     USER_IDS_FIELD_NUMBER: _builtins.int
@@ -1458,10 +1456,10 @@ class RefreshPicturesReq(_message.Message):
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
-Global___RefreshPicturesReq: _TypeAlias = RefreshPicturesReq  # noqa: Y015
+Global___RefreshImagesReq: _TypeAlias = RefreshImagesReq  # noqa: Y015
 
 @_typing.final
-class RefreshPicturesRes(_message.Message):
+class RefreshImagesRes(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 
     def __init__(
@@ -1473,7 +1471,7 @@ class RefreshPicturesRes(_message.Message):
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 
-Global___RefreshPicturesRes: _TypeAlias = RefreshPicturesRes  # noqa: Y015
+Global___RefreshImagesRes: _TypeAlias = RefreshImagesRes  # noqa: Y015
 
 @_typing.final
 class RemoveFollowsReq(_message.Message):

@@ -172,10 +172,10 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsRes.FromString,
                 _registered_method=True)
-        self.RefreshPictures = channel.unary_unary(
-                '/user_service.User/RefreshPictures',
-                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesReq.SerializeToString,
-                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesRes.FromString,
+        self.RefreshImages = channel.unary_unary(
+                '/user_service.User/RefreshImages',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshImagesReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshImagesRes.FromString,
                 _registered_method=True)
         self.GetFollowers = channel.unary_unary(
                 '/user_service.User/GetFollowers',
@@ -449,7 +449,7 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
-    def RefreshPictures(self, request, context):
+    def RefreshImages(self, request, context):
         """Updates the users' copies of their avatars and headers from media; 1,000 ids at most.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
@@ -689,10 +689,10 @@ def add_UserServicer_to_server(servicer, server):
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RemoveFollowsRes.SerializeToString,
             ),
-            'RefreshPictures': grpc.unary_unary_rpc_method_handler(
-                    servicer.RefreshPictures,
-                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesReq.FromString,
-                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesRes.SerializeToString,
+            'RefreshImages': grpc.unary_unary_rpc_method_handler(
+                    servicer.RefreshImages,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshImagesReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.RefreshImagesRes.SerializeToString,
             ),
             'GetFollowers': grpc.unary_unary_rpc_method_handler(
                     servicer.GetFollowers,
@@ -1507,7 +1507,7 @@ class User:
             _registered_method=True)
 
     @staticmethod
-    def RefreshPictures(request,
+    def RefreshImages(request,
             target,
             options=(),
             channel_credentials=None,
@@ -1520,9 +1520,9 @@ class User:
         return grpc.experimental.unary_unary(
             request,
             target,
-            '/user_service.User/RefreshPictures',
-            grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesReq.SerializeToString,
-            grpc__services_dot_generated_dot_user__service__pb2.RefreshPicturesRes.FromString,
+            '/user_service.User/RefreshImages',
+            grpc__services_dot_generated_dot_user__service__pb2.RefreshImagesReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.RefreshImagesRes.FromString,
             options,
             channel_credentials,
             insecure,

@@ -103,7 +103,7 @@ class UserStub:
     """
     RemoveFollows: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]
     """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
-    RefreshPictures: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]
+    RefreshImages: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RefreshImagesReq, _user_service_pb2.RefreshImagesRes]
     """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
     GetFollowers: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]
     """Returns a page of follows, newest first; limit is 5,000 at most."""
@@ -206,7 +206,7 @@ class UserAsyncStub(UserStub):
     """
     RemoveFollows: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]  # type: ignore[assignment]
     """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
-    RefreshPictures: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RefreshPicturesReq, _user_service_pb2.RefreshPicturesRes]  # type: ignore[assignment]
+    RefreshImages: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RefreshImagesReq, _user_service_pb2.RefreshImagesRes]  # type: ignore[assignment]
     """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
     GetFollowers: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]  # type: ignore[assignment]
     """Returns a page of follows, newest first; limit is 5,000 at most."""
@@ -470,11 +470,11 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
 
     @_abc_1.abstractmethod
-    def RefreshPictures(
+    def RefreshImages(
         self,
-        request: _user_service_pb2.RefreshPicturesReq,
+        request: _user_service_pb2.RefreshImagesReq,
         context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.RefreshPicturesRes, _abc.Awaitable[_user_service_pb2.RefreshPicturesRes]]:
+    ) -> _typing.Union[_user_service_pb2.RefreshImagesRes, _abc.Awaitable[_user_service_pb2.RefreshImagesRes]]:
         """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
 
     @_abc_1.abstractmethod

@@ -308,7 +308,7 @@ user_service.User/AlertModerators      UNAUTHENTICATED  none   none   none      
 user_service.User/Restrict             UNAUTHENTICATED  none   none   none       none
 user_service.User/FindDiscoverable     UNAUTHENTICATED  found  found  none       found
 user_service.User/FindHidden           UNAUTHENTICATED  found  found  found      found
-user_service.User/RefreshPictures      UNAUTHENTICATED  none   none   none       none
+user_service.User/RefreshImages        UNAUTHENTICATED  none   none   none       none
 user_service.User/RemoveFollows        UNAUTHENTICATED  none   none   none       none
 user_service.User/GetFollowers         UNAUTHENTICATED  none   none   none       none
 user_service.User/GetFollowing         UNAUTHENTICATED  found  none   none       none
@@ -394,5 +394,5 @@ federation_service.Federation/FindUndeliverable    UNAUTHENTICATED none none non
 notification_service.Notification/FindAddressed    UNAUTHENTICATED found none none none
 notification_service.Notification/GetOwnData       UNAUTHENTICATED none none none none
 notification_service.Notification/GetUnread        UNAUTHENTICATED found none none none
-notification_service.Notification/ShowNotifications UNAUTHENTICATED none none none none
+notification_service.Notification/SerializeNotifications UNAUTHENTICATED none none none none
 """
