@@ -11,7 +11,7 @@ from storages.backends.s3 import S3Storage  # type: ignore[import-untyped]
 
 from common.limits.media import MEGABYTE
 
-log = logging.getLogger("common.s3")  # operators may filter by this released name
+log = logging.getLogger(__name__)
 
 # The prefixes of raw uploads, imports and exports. Photos in them may still contain a GPS position,
 # so a versioned bucket must not keep these files after their deletion. Old versions of processed

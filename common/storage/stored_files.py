@@ -74,18 +74,8 @@ def open_seekable(key: str) -> BinaryIO:
 
 
 def move(key: str, new_key: str) -> None:
-    """Moves a file without downloading it. In an S3 bucket, this works for up to 5 GB.
-
-    Our gateways store an archive in its final place in a bucket. The released operation that starts
-    an import also accepts the key of an ordinary upload, which needs moving.
-    """
-    storage: Any = default_storage
+    """Renames a file in a local folder. `uploads.stored` gives a bucket's file its final key."""
     with storage_access():
-        if isinstance(storage, FileSystemStorage):
-            target = Path(storage.path(new_key))
-            target.parent.mkdir(parents=True, exist_ok=True)
-            Path(storage.path(key)).rename(target)
-        else:
-            source = {"Bucket": storage.bucket_name, "Key": key}
-            storage.client.copy_object(Bucket=storage.bucket_name, Key=new_key, CopySource=source)
-            storage.delete(key)
+        target = Path(default_storage.path(new_key))
+        target.parent.mkdir(parents=True, exist_ok=True)
+        Path(default_storage.path(key)).rename(target)

@@ -35,7 +35,7 @@ from common.observability.metrics import STORAGE_FAILURES
 from common.resilience.breakers import Breaker
 from common.storage import storage_threads
 
-log = logging.getLogger("common.uploads")  # operators may filter by this released name
+log = logging.getLogger(__name__)
 
 FOLDER = "uploads"
 KEY_PATTERN = re.compile(rf"{FOLDER}/[0-9a-f]{{32}}")

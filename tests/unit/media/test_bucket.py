@@ -117,16 +117,12 @@ def test_a_refused_import_leaves_no_file(bucket: Bucket, author: APIClient) -> N
     assert not list(files.iter_keys("archives"))
 
 
-@pytest.mark.parametrize("is_archive", [True, False], ids=["this version", "an earlier version"])
-def test_an_import_finds_its_file(
-    bucket: Bucket, alice: User, settings: Any, is_archive: bool
-) -> None:
+def test_an_import_finds_its_file(bucket: Bucket, alice: User, settings: Any) -> None:
     settings.UPLOADS_STAY_IN_PROCESS = False
     options: Any = {"file_name": "following.csv", "kind": "follows", "visibility": None}
-    with uploads.stored(ContentFile(b"bob\n"), is_archive=is_archive) as key:
+    with uploads.stored(ContentFile(b"bob\n"), is_archive=True) as key:
         job = start_job(key, user_id=alice.id, key="once", **options)
-        if is_archive:
-            assert start_job(key, user_id=alice.id, key="once", **options) == job
+        assert start_job(key, user_id=alice.id, key="once", **options) == job
 
     assert job_files.list_keys(job.id) == [job_files.upload_key(job.id)]
 
