@@ -14,8 +14,6 @@ from feed.storage import writes
 from messaging import periodic
 
 _PULLED_KEY = "pulled"
-# Versions up to 0.5.0 drop the timelines twice, and store the time of the first drop in this key.
-_FIRST_DROP_KEY = "dropped:{pulled}"
 
 
 @periodic.every(60)
@@ -47,4 +45,4 @@ def _delete_old_keys() -> None:
     for pattern in ("authored:*", "pulls:*"):
         for names in batched(redis_client().scan_iter(match=pattern, count=1000), 1000):
             run_all([("UNLINK", name) for name in names])
-    run("UNLINK", _PULLED_KEY, _FIRST_DROP_KEY)
+    run("UNLINK", _PULLED_KEY)

@@ -9,7 +9,11 @@ the next release empties these tables.
 CORRECTIONS: dict[str, dict[str, str]] = {
     "http": {},
     "mastodon": {},
-    "commands": {},
+    "commands": {
+        "manage.py audit > --only: no longer accepts 'pulling'": (
+            "neither --help nor the manual had this second name of `timelines`"
+        ),
+    },
     "variables": {},
 }
 

@@ -9,7 +9,6 @@ from collections.abc import Callable, Iterable
 _SAMPLES = (
     *("-1", "0", "0.5", "1", "3600", "65535", "1000000", "9223372036854775807"),
     *("", "text", "true", "false", "on", "off"),
-    "pulling",  # `audit --only` accepts this former name in addition to its choices
 )
 
 

@@ -47,7 +47,6 @@ class Command(BaseCommand):
         parser.add_argument(
             "--only",
             action="append",
-            type=lambda name: "timelines" if name == "pulling" else name,  # its former name
             choices=[check.name for check in runner.list_checks()],
             metavar="PART",
             help="check this part alone; may be repeated. One of: "

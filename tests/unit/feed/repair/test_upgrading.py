@@ -1,7 +1,6 @@
 """Redis and queues as an earlier version left them, which did not push popular authors."""
 
 import pytest
-from django.core.management import call_command
 from django.utils import timezone
 
 from common.database.transactions import atomic
@@ -39,14 +38,11 @@ def test_all_followers_get_the_tweets_that_were_not_pushed(writer, follower, out
 
 
 @pytest.mark.usefixtures("bob_follows_alice")
-@pytest.mark.parametrize("was_begun", [False, True], ids=["not begun", "begun by 0.5.0"])
-def test_timelines_are_dropped_once_and_the_old_keys_go(writer, follower, outsider, was_begun):
+def test_timelines_are_dropped_once_and_the_old_keys_go(writer, follower, outsider):
     outsider.feed()
     follower.feed()
     tweet = post_without_pushing(writer)
     redis_client().set(f"pulls:{{feed:{follower.id}}}", f"1:{writer.id}")
-    if was_begun:
-        redis_client().set("dropped:{pulled}", timezone.now().timestamp())
 
     drop_incomplete_timelines()
 
@@ -72,11 +68,6 @@ def test_a_queued_end_of_pulling_is_acknowledged():
         publish(PullEnded(author_id=1, number=1, after_id=None, at=timezone.now()), service="feed")
     [message] = pending()
     deliver([message])
-
-
-def test_audit_accepts_the_part_pulling(capsys):
-    call_command("audit", "--only", "pulling")
-    assert capsys.readouterr().out == "timelines: 0 timelines checked\nno differences\n"
 
 
 def test_the_limit_of_followers_is_ignored_with_a_warning():
