@@ -31,11 +31,10 @@ from search.text import analysis
 
 log = logging.getLogger(__name__)
 
-# The lock key and the upgrade key contain the version, so that workers of an earlier version don't
-# share them.
+# The lock key and the upgrade key contain the version, because Redis keeps both over an upgrade,
+# and the earlier version's values would delay or shorten the work.
 _LOCK_KEY = f"search:outdated:{analysis.VERSION}"
-# One process checks at this interval. After a change of `analysis.VERSION`, workers of the previous
-# release write outdated documents until they are restarted.
+# One process checks at this interval.
 _CHECK_INTERVAL_SECONDS = 600
 
 # During an upgrade, this key holds the end of the upgrade window, and the time up to which tweets
@@ -72,7 +71,7 @@ def rewrite_outdated() -> bool:
         log.error("%s", mismatch)
         SITE_MISMATCHES.labels(mismatch.backend).inc()
     except Unavailable:
-        cache.delete(_LOCK_KEY)  # services restart during an upgrade: the next call continues
+        cache.delete(_LOCK_KEY)  # so that the next call continues
         raise
     return False
 

@@ -68,7 +68,7 @@ class SqliteIndex:
             with self._database.write() as connection:
                 put(connection, CURRENT_TABLES, rows)
                 if exists(connection, NEW_TABLES):
-                    # If an older release started the rebuild, some of the tables are missing.
+                    # An earlier release's unfinished rebuild has left only some of the tables.
                     execute(connection, NEW_TABLES.create)
                     put(connection, NEW_TABLES, rows)
 
@@ -133,8 +133,7 @@ class SqliteIndex:
     def iter_outdated_ids(self) -> Iterator[int]:
         """Yields the ids of documents that lack traits, or the tokens of the current analysis.
 
-        Once a pass finds nothing, later calls skip the scan. Only one process uses the file at a
-        time, so an older release cannot add outdated documents in the meantime.
+        Once a pass finds nothing, later calls skip the scan.
         """
         if not self._may_be_outdated:
             return

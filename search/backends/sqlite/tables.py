@@ -48,9 +48,9 @@ class Tables:
     """The statements for the index in use, or for the new one of a rebuild.
 
     `entries` has a row for each entry, `words` a row for each tweet that is not hidden. `traits`
-    repeats the entry's version, which reveals whether an earlier release has rewritten the entry
-    since. `texts` repeats the version too, and stores `analysis.VERSION` and each tweet's other
-    texts as JSON.
+    repeats the entry's version, because a stored file may have entries that an earlier release
+    rewrote without their traits. `texts` repeats the version too, and stores `analysis.VERSION`
+    and each tweet's other texts as JSON.
     """
 
     def __init__(self, prefix: str) -> None:
@@ -186,9 +186,8 @@ def compare(connection: sqlite3.Connection, rows: Rows) -> str | None:
     is_same = stored_row._replace(version=row.version, hidden=row.hidden) == row
     if not is_same or read_traits(connection, row.id) != traits or stored_texts != other_texts:
         return STALE
-    if version is not None and version != analysis.VERSION:
-        # The worker replaces earlier tokens, but not those that a rollback leaves behind.
-        return None if version < analysis.VERSION else STALE
+    if version is not None and version < analysis.VERSION:
+        return None  # the worker replaces earlier tokens
     indexed_words = connection.execute(
         "SELECT content, hashtags FROM words WHERE rowid = ?", (row.id,)
     ).fetchone()

@@ -194,7 +194,6 @@ def test_an_outage_shows_none_from_the_index(
 
 
 def test_the_public_index_has_none_of_them(search: Search, author: Person, ids: list[int]) -> None:
-    """Earlier versions read and rewrite all of that index."""
     search(author, "tea")
     rebuild()
 
