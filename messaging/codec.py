@@ -38,8 +38,8 @@ def encode(event: Event) -> str:
 def decode(routing_key: str, body: bytes) -> Event:
     """Decodes a message into its event. Raises `Poison` for an unknown type or an invalid body.
 
-    The publisher may be newer or older than this process, so unknown fields are ignored and missing
-    fields take their default.
+    The message may have waited since an earlier release, so missing fields take their default.
+    Unknown fields are ignored.
     """
     event_class = EVENTS.get(routing_key)
     if event_class is None:

@@ -345,7 +345,7 @@ WORKER = Worker(
     batch=BATCH_SIZE,
     sorts_by_type=True,
 )
-# This queue stays separate, because the last release uses it, and events may wait in it.
+# This queue stays separate, because events may wait in it during an upgrade.
 BROADCASTS = Worker(
     queue="broadcasts", handlers={"broadcast.sliced": notify_of_broadcasts}, batch=1
 )

@@ -22,7 +22,7 @@ from notifications.services import app_ids
 from operations.joined_lists import JoinedList
 
 _MAX_BATCH_SIZE = 300  # items in one query
-# The released API sends the kind `report` as `moderation`, and tells them apart by `about`.
+# The API sends the kind `report` as `moderation`, and tells them apart by `about`.
 _REPORT_FIELDS = {"kind": "moderation", "about": "report"}
 
 

@@ -6,7 +6,7 @@ from hydration.shapes import Json
 
 
 def as_json(record: NamedTuple) -> Json:
-    """Leaves out the fields that have their default, because older code fails on unknown ones."""
+    """Leaves out the fields that have their default, which keeps the waiting rows small."""
     defaults = record._field_defaults
     return {
         name: value

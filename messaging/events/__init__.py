@@ -1,8 +1,9 @@
 """The events that services publish.
 
 Events are facts in the past tense. A field is never removed or renamed. A new field needs a default
-for messages of older processes. Events may arrive late, twice and in any order, so a handler that
-needs the current state queries it. `messaging.codec` writes and reads them.
+for the events that wait in a queue during an upgrade. Events may arrive late, twice and in any
+order, so a handler that needs the current state queries it. `messaging.codec` writes and reads
+them.
 """
 
 from messaging.events.base import Event

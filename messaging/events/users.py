@@ -81,10 +81,7 @@ class StaffActed(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class StaffAdministered(Event):
-    """A member of staff did something that is only logged, and is no decision to appeal.
-
-    It is no kind of `StaffActed`, because workers of 0.6.0 store an unknown kind as a decision.
-    """
+    """A member of staff did something that is only logged, and is no decision to appeal."""
 
     routing_key = "staff.administered"
     id: int  # the id of the log entry

@@ -160,7 +160,7 @@ def test_a_video_that_x_calls_a_gif_becomes_one(alice, drain):
     assert kinds() == [["gif"]]
 
 
-def test_a_job_that_an_older_worker_began_starts_again(alice, sign_in):
+def test_a_job_that_an_earlier_release_began_starts_again(alice, sign_in):
     jobs.start_import(sign_in(alice), x_file(*THREAD).encode(), visibility="public")
     Job.objects.update(total=5, done=2, used=2)
 

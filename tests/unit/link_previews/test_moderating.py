@@ -137,7 +137,7 @@ def test_a_ban_covers_the_url_that_the_card_opened_and_all_redirects_to_it(
 
 
 @pytest.mark.parametrize("is_undone", [False, True])
-def test_the_audit_repairs_a_ban_that_old_code_did_not_change(
+def test_the_audit_repairs_a_ban_that_differs_from_its_action(
     desk: CaseAdminClient, tweet_id: int, is_undone: bool
 ) -> None:
     desk.act("remove_preview", tweet_id)
@@ -223,7 +223,7 @@ def test_a_suspension_removes_a_picture_that_was_only_looked_at(
     assert not loads(image_url)
 
 
-def test_the_worker_completes_the_uses_that_older_code_wrote(
+def test_the_worker_completes_the_uses_that_an_earlier_release_stored(
     linked_site: LinkedSite, author: Person, tweet_id: int
 ) -> None:
     image_url = card_of(tweet_id, author)["image_url"]

@@ -1,4 +1,4 @@
-"""The ids of notifications fit JavaScript's numbers, also for rows of the last release."""
+"""The ids of notifications fit JavaScript's numbers, also for rows that were stored without one."""
 
 import pytest
 from django.utils import timezone
@@ -25,7 +25,7 @@ def add_followers(user: User, number: int) -> list[User]:
     return followers[::-1]
 
 
-def write_as_released(user: User, followers: list[User], first_id: int) -> None:
+def store_without_app_ids(user: User, followers: list[User], first_id: int) -> None:
     """Gives the notifications of these followers consecutive ids, and no app ids."""
     for id, follower in enumerate(reversed(followers), first_id):
         Notification.objects.filter(actor_id=follower.id).update(id=id, app_id=None)
@@ -35,13 +35,13 @@ def write_as_released(user: User, followers: list[User], first_id: int) -> None:
 
 @pytest.fixture
 def names(alice: User) -> list[str]:
-    """An old worker, a new one and an old one write. The first one's clock is ahead."""
+    """Only the middle rows have app ids. The clock of the oldest rows was ahead."""
     oldest = add_followers(alice, 4)
-    write_as_released(alice, oldest, first_id_at(timezone.now().replace(year=2080)))
+    store_without_app_ids(alice, oldest, first_id_at(timezone.now().replace(year=2080)))
     middle = add_followers(alice, 2)
     newest_id = Inbox.objects.get().newest_id
     newest = add_followers(alice, 2)
-    write_as_released(alice, newest, newest_id + 1)
+    store_without_app_ids(alice, newest, newest_id + 1)
     return [user.username for user in (*newest, *middle, *oldest)]
 
 

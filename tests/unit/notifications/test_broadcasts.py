@@ -194,7 +194,7 @@ def test_a_browser_and_an_app_get_the_push(admin, news, alice, push_service):  #
     assert push_service.titles(browser) == push_service.titles(phone) == ["founder posted"]
 
 
-def test_the_event_waits_in_a_queue_that_no_old_worker_reads(admin, news, alice):
+def test_the_event_waits_in_a_queue_of_its_own(admin, news, alice):
     notify(admin, news)
     relay_all(broker())
 

@@ -352,7 +352,7 @@ def test_the_export_has_the_policy_and_the_accepted_senders(
 
 
 @pytest.mark.parametrize("damage", ["no request", "no notification", "mute", "deleted sender"])
-def test_the_audit_repairs_what_an_old_worker_leaves(
+def test_the_audit_repairs_the_rows_of_an_earlier_release(
     recipient: Recipient, stranger: Person, damage: str
 ) -> None:
     if damage == "no request":

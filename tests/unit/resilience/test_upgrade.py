@@ -36,7 +36,7 @@ def write_as_before(user: Person, content: str, parent_id: int) -> int:
     return id
 
 
-def test_a_tweet_of_an_old_process_is_public_and_reaches_everything(
+def test_a_tweet_of_format_1_is_public_and_reaches_everything(
     alice: User, bob: User, carol: User, drain: Drain
 ) -> None:
     writer, follower, outsider = Person(alice), Person(bob), Person(carol)

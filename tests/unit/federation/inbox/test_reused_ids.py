@@ -146,7 +146,7 @@ def test_a_rejected_follow_counts_again(fediverse, peer, dora, alice, following)
     assert peer.take_types()[-1] == "Accept"
 
 
-def test_a_row_of_the_last_release_counts_again_after_its_undo(liking):
+def test_a_row_of_release_0_5_counts_again_after_its_undo(liking):
     liking.play((DO, 1), (UNDO, 2))
     undone_at = timezone.now() - timedelta(seconds=300)
     ReceivedActivity.objects.update(signed_at=None, undo_signed_at=None, undone_at=undone_at)

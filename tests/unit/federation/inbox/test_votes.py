@@ -204,7 +204,7 @@ def test_a_vote_counts_only_in_a_create_that_its_voter_has_signed(
     assert results() == {"wrong_signer": 1, "wrong_origin": 2, "stray_vote": 3, "invalid_vote": 1}
 
 
-def test_a_vote_that_the_last_release_has_admitted_counts(fediverse, dora, alice, ask, count):
+def test_a_vote_that_release_0_5_has_admitted_counts(fediverse, dora, alice, ask, count):
     fediverse.follow(dora, alice)
     poll = ask()
     note = vote_for(dora, poll, "Tea")

@@ -132,7 +132,7 @@ def test_the_export_has_the_device_without_its_secrets(alice: User, device: Devi
     assert not {device.endpoint, *device.keys.values()} & set(map(str, row.values()))
 
 
-def test_audit_finds_the_subscription_that_an_older_worker_left(
+def test_audit_finds_the_subscription_of_a_deleted_account(
     browser: Client, device: Device, drain: Drain
 ) -> None:
     left = Subscription.objects.get()
