@@ -11,7 +11,7 @@ from grpc_services.credentials import Metadata
 KEY = "site-version"
 REMEDY = "stop all processes of the site, and start them with one version"
 
-# The public interface, which other programs call without a version. Releases up to 0.7 send none
+# The public interface, which other programs call without a version. Earlier releases send none
 # either, so such a caller gets no other method.
 PUBLIC_METHODS = frozenset(
     {
