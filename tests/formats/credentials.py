@@ -39,3 +39,6 @@ class Credentials:
     # The fields below exist from format 6 on.
     password_link: str = ""  # the administrator has made it for zelda
     stamps: dict[str, str] = field(default_factory=dict)  # their ids, by the text of the quote
+
+    # The field below exists from format 7 on, and only the club has it.
+    reclaim_link: str = ""  # from the e-mail to gwen's former address

@@ -17,7 +17,7 @@ import tarfile
 import tempfile
 import time
 from collections.abc import Iterable, Iterator, Mapping
-from contextlib import closing, contextmanager
+from contextlib import AbstractContextManager, closing, contextmanager
 from dataclasses import asdict
 from importlib import import_module
 from pathlib import Path
@@ -32,21 +32,30 @@ from tests.formats import (
     apps_4,
     federating_5,
     federating_6,
+    federating_7,
     moderating_4,
     reading,
     reading_4,
     reading_5,
     reading_6,
+    reading_7,
     writing,
     writing_3,
     writing_4,
     writing_5,
     writing_6,
+    writing_7,
 )
 from tests.formats.credentials import Credentials
 from tests.formats.loopback import Servers, run_servers
-from tests.formats.people import SITE_URL, Site
-from tests.formats.remote_sites import StoredProvider, run_peers, run_peers_of_format_6
+from tests.formats.people import MODERATOR, SITE_URL, Site
+from tests.formats.remote_sites import (
+    StoredProvider,
+    load_people,
+    run_peers,
+    run_peers_of_format_6,
+    run_peers_of_format_7,
+)
 from tests.formats.stored import (
     BACKED_UP_ENV,
     CREDENTIALS,
@@ -83,14 +92,26 @@ class Checkout:
         """Runs the server and yields its URL. Before stopping it, lets the workers catch up."""
         port = ports.find_free()
         server = self.run("serve", "--port", str(port), "--migrate", "--no-seed", **variables)
-        address = f"http://127.0.0.1:{port}"
-        try:
-            wait_until(lambda: responds(f"{address}/health"), 180, poll_seconds=0.1)
+        with _serving(server, port) as address:
             yield address
             time.sleep(_SECONDS_FOR_WORKERS)
-        finally:
-            server.terminate()
-            server.wait()
+
+    def serve_without_workers(self) -> AbstractContextManager[str]:
+        """Runs a server that leaves all background work waiting, and yields its URL."""
+        port = ports.find_free()
+        script = writing_7.SERVING_WITHOUT_WORKERS.format(port=port)
+        return _serving(self.run("shell", "-c", script), port)
+
+
+@contextmanager
+def _serving(server: subprocess.Popen[bytes], port: int) -> Iterator[str]:
+    address = f"http://127.0.0.1:{port}"
+    try:
+        wait_until(lambda: responds(f"{address}/health"), 180, poll_seconds=0.1)
+        yield address
+    finally:
+        server.terminate()
+        server.wait()
 
 
 def _dump(url: str) -> str:
@@ -164,6 +185,7 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
             format_4_ids += apps_4.write(site, servers, credentials)
             format_5_ids = _write_format_5(site, servers, credentials) if format >= 5 else []
             format_6_ids = _write_format_6(site, servers, credentials) if format >= 6 else []
+            format_7_ids = _write_format_7(site, servers, credentials) if format >= 7 else []
             writing_4.leave_mails_waiting(site, servers)
 
     with checkout.serve() as site.address:
@@ -172,9 +194,12 @@ def _write_and_read(format: int, checkout: Checkout, servers: Servers, data: Pat
             reads += reading_4.read_all(site, format_4_ids)
             reads += reading_5.read_all(site, format_5_ids) if format >= 5 else []
             reads += reading_6.read_all(site, format_6_ids) if format >= 6 else []
+            reads += reading_7.read_all(site, format_7_ids) if format >= 7 else []
             apps_4.begin_sessions(site, credentials)
             (data / CREDENTIALS).write_text(json.dumps(asdict(credentials)))
         reads += reading.read_files(site, reads)
+    if format >= 7:
+        _leave_work_waiting(checkout, servers, credentials)
     (data / RESPONSES_FILE).write_text("\n".join(map(json.dumps, reads)))
 
 
@@ -192,11 +217,32 @@ def _write_format_6(site: Site, servers: Servers, credentials: Credentials) -> l
         return tweets + federating_6.write(site, *peers, credentials)
 
 
+def _write_format_7(site: Site, servers: Servers, credentials: Credentials) -> list[str]:
+    # The first client reads the profiles of all its people, and the waiting work changes these.
+    own_site = Site(site.address)
+    own_site.log_in(MODERATOR)
+    tweets = writing_7.write(own_site, credentials)
+    with run_peers_of_format_7(servers.authority) as peers:
+        return tweets + federating_7.write(own_site, *peers, credentials)
+
+
+def _leave_work_waiting(checkout: Checkout, servers: Servers, credentials: Credentials) -> None:
+    with checkout.serve_without_workers() as address:
+        site = Site(address)
+        for name in (MODERATOR, *writing_7.PEOPLE):
+            site.log_in(name)
+        writing_7.post_waiting(site, writing_7.IN_QUEUES)
+        checkout.succeed("shell", "-c", writing_7.QUEUEING)
+        writing_7.post_waiting(site, writing_7.IN_OUTBOX)
+        with run_peers_of_format_7(servers.authority) as peers:
+            federating_7.leave_work_waiting(site, load_people(credentials, *peers))
+
+
 def _write_and_read_club(format: int, checkout: Checkout, servers: Servers, data: Path) -> None:
     # The passkey device's module imports models. The checkout must not inherit these settings.
     with patch.dict("os.environ", DJANGO_SETTINGS_MODULE="twitter_project.settings.test_embedded"):
         django.setup()
-    club_5, club_6 = (import_module(f"tests.formats.club_{number}") for number in (5, 6))
+    club_5, club_6, club_7 = (import_module(f"tests.formats.club_{number}") for number in (5, 6, 7))
 
     credentials = Credentials()
     with StoredProvider() as provider:
@@ -208,9 +254,15 @@ def _write_and_read_club(format: int, checkout: Checkout, servers: Servers, data
         if format >= 6:
             checkout.environment["EMAIL_URL"] = servers.environment["EMAIL_URL"]
             with checkout.serve(REGISTRATION="open", **provider.variables) as site.address:
+                if format >= 7:
+                    club_7.write(site, servers, provider, credentials)
                 club_6.write(site, servers)
+        if format >= 7:
+            with checkout.serve(REGISTRATION="approval", **provider.variables) as site.address:
+                club_7.apply(site)
         with checkout.serve(**provider.variables) as site.address:
             reads = [*club_5.read_all(site), *(club_6.read_all(site) if format >= 6 else ())]
+            reads += club_7.read_all(site) if format >= 7 else []
     (data / CREDENTIALS).write_text(json.dumps(asdict(credentials)))
     (data / RESPONSES_FILE).write_text("\n".join(map(json.dumps, reads)))
 

@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 
 from deploy.local.conditions import wait_until
-from tests.formats import postgresql, using, using_5, using_6
+from tests.formats import postgresql, using, using_5, using_6, using_7
 from tests.formats.loopback import run_servers
-from tests.formats.remote_sites import run_peers, run_peers_of_format_6
+from tests.formats.remote_sites import run_peers, run_peers_of_format_6, run_peers_of_format_7
 from tests.formats.responses import find_losses
 from tests.formats.starting import serve, start
 from tests.formats.stored import COMMITS, Vendor, find_time, read_credentials, read_responses
-from tests.formats.variables import ONLY_LOOPBACK_REQUESTS, variables_of
+from tests.formats.variables import ONLY_LOOPBACK_REQUESTS, ONLY_PEERS_OF_FORMAT_7, variables_of
 
 # Points the stored push endpoints at this test's server, because their original port may belong to
 # another program by now.
@@ -53,11 +53,15 @@ def assert_opens_intact(
     ]
     credentials, at = read_credentials(format, vendor), find_time(format, vendor) + later
 
-    with run_servers(folder) as servers:
+    with run_servers(folder) as servers, ExitStack() as stack:
         environment = {"DATABASE_URL": url, "EMAIL_URL": servers.environment["EMAIL_URL"]}
         environment |= variables_of(format)
         if format >= 4:
             environment |= {"REGISTRATION": "closed", "LINK_PREVIEWS": "on"}
+        if format >= 7:  # its waiting activity needs a request as soon as the site starts
+            peers = stack.enter_context(run_peers_of_format_7(servers.authority))
+            people_7 = using_7.load_people(credentials, *peers)
+            environment |= {**ONLY_PEERS_OF_FORMAT_7, "SSL_CERT_FILE": servers.authority.file}
         with serve(folder, at=at, **environment) as site:
             site.use_tokens(credentials.tokens)
             assert find_losses(site, before, format=format) == []
@@ -71,6 +75,8 @@ def assert_opens_intact(
                 using_5.use_format_5(site, credentials)
             if format >= 6:
                 using_6.use_format_6(site, credentials)
+            if format >= 7:
+                using_7.use_format_7(site)
         if format < 4:
             return
 
@@ -84,22 +90,23 @@ def assert_opens_intact(
         at += using.UNTIL_RETRIES.total_seconds()
         if format >= 5 and is_restored:
             _resume_federation(folder, at, environment)
-        with ExitStack() as stack:
-            # The peers must listen before the site starts, because its deliveries are due at once.
-            if format >= 5:
-                peers = stack.enter_context(run_peers(servers.authority))
-                dora, sam = using_5.load_people(credentials, *peers)
-            if format >= 6:
-                peers = stack.enter_context(run_peers_of_format_6(servers.authority))
-                people = using_6.load_people(credentials, *peers)
-            site = stack.enter_context(serve(folder, at=at, **environment))
-            site.use_tokens(credentials.tokens)
-            using.receive_pushes_and_mails(site, credentials, before, servers)
-            if format >= 5:
-                using_5.receive_unread_mail(servers)
-                using_5.federate(site, credentials, dora, sam, at)
-            if format >= 6:
-                using_6.federate(site, credentials, people, at)
+        # The peers must listen before the site starts, because its deliveries are due at once.
+        if format >= 5:
+            peers = stack.enter_context(run_peers(servers.authority))
+            dora, sam = using_5.load_people(credentials, *peers)
+        if format >= 6:
+            peers = stack.enter_context(run_peers_of_format_6(servers.authority))
+            people = using_6.load_people(credentials, *peers)
+        site = stack.enter_context(serve(folder, at=at, **environment))
+        site.use_tokens(credentials.tokens)
+        using.receive_pushes_and_mails(site, credentials, before, servers)
+        if format >= 5:
+            using_5.receive_unread_mail(servers)
+            using_5.federate(site, credentials, dora, sam, at)
+        if format >= 6:
+            using_6.federate(site, credentials, people, at)
+        if format >= 7:
+            using_7.federate(site, people_7)
 
 
 def _resume_federation(folder: Path, at: float, environment: dict[str, str]) -> None:

@@ -26,9 +26,13 @@ _PORT = 25_443
 _MAX_WAIT_SECONDS = 600
 FRIENDLY_IP, SUSPENDED_IP = "127.0.5.21", "127.0.5.22"
 LARGE_IP, SMALL_IP = "127.0.5.23", "127.0.5.24"  # from format 6 on
+BUSY_IP, CALM_IP = "127.0.5.26", "127.0.5.27"  # from format 7 on
+NETWORK_OF_FORMAT_7 = f"{BUSY_IP}/31"
 LARGE_HOST = f"{LARGE_IP}:{_PORT}"
 # The site accepts an IP address as a host only if `OUTGOING_ALLOW` has it.
-PEER_NETWORKS = ",".join(f"{ip}/32" for ip in (FRIENDLY_IP, SUSPENDED_IP, LARGE_IP, SMALL_IP))
+PEER_NETWORKS = ",".join(
+    f"{ip}/32" for ip in (FRIENDLY_IP, SUSPENDED_IP, LARGE_IP, SMALL_IP, BUSY_IP, CALM_IP)
+)
 
 
 class _OnFixedPort(LoopbackSite):
@@ -72,6 +76,13 @@ def run_peers_of_format_6(authority: Authority) -> Iterator[tuple[Peer, Peer]]:
         yield large, small
 
 
+@contextmanager
+def run_peers_of_format_7(authority: Authority) -> Iterator[tuple[Peer, Peer]]:
+    """Yields the peer that has asked the site to slow down, and the other one."""
+    with StoredPeer(authority, BUSY_IP) as busy, StoredPeer(authority, CALM_IP) as calm:
+        yield busy, calm
+
+
 def save_people(credentials: Credentials, *people: Person) -> None:
     """Saves the actors' documents, and the private key that they share."""
     credentials.actors |= {
@@ -95,10 +106,22 @@ def load_person(credentials: Credentials, peer: Peer, name: str) -> Person:
     return person
 
 
-def deliver(site: Site, person: Person, activity: Json, *, at: float | None = None) -> int:
+def load_people(credentials: Credentials, *peers: Peer) -> dict[str, Person]:
+    """Lets the peers serve their people again. Returns them by name."""
+    return {
+        name: load_person(credentials, peer, name)
+        for peer in peers
+        for name, document in credentials.actors.items()
+        if document["id"].startswith(peer.url)
+    }
+
+
+def deliver(
+    site: Site, person: Person, activity: Json, *, at: float | None = None, **signed_headers: str
+) -> int:
     """Posts the signed activity to the site, whose clock shows `at`. Returns the status."""
     body, date = dumps(activity).encode(), formatdate(at, usegmt=True)
-    headers = person.sign(f"{SITE_URL}/ap/inbox", body, {"date": date})
+    headers = person.sign(f"{SITE_URL}/ap/inbox", body, {"date": date, **signed_headers})
     del headers["host"]  # the site checks the signature with the host of its URL
     headers["content-type"] = ACTIVITY_JSON
     return site.send("", "POST", "/ap/inbox", content=body, headers=headers).status_code

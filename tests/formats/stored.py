@@ -1,6 +1,7 @@
 """The stored formats: data that earlier versions wrote, and their responses.
 
-`make.py` made the archives.
+`make.py` made the archives. Those of format 7 come from commit a30790d2, which is later than
+release 0.7.0 but has the same migrations.
 """
 
 import json

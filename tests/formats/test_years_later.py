@@ -9,14 +9,17 @@ import pytest
 from deploy.local.conditions import wait_until
 from tests.formats import (
     club_5,
+    club_7,
     federating_5,
     federating_6,
     moderating_4,
     postgresql,
     using_6,
+    using_7,
     writing_4,
     writing_5,
     writing_6,
+    writing_7,
 )
 from tests.formats.app_responses import correct_statuses
 from tests.formats.apps_4 import HEIDI_APP
@@ -52,6 +55,7 @@ CHANGING = (
     *writing_5.PEOPLE,
     writing_5.NEW_NAME,
     *writing_6.PEOPLE,
+    *writing_7.PEOPLE,
     moderating_4.APPELLANT,
     moderating_4.SUSPENDED_FOR_A_WEEK,
 )
@@ -118,6 +122,8 @@ def test_what_is_due_happens_once_and_the_rest_stays(
             assert_format_5_has_aged(site, credentials)
         if format >= 6:
             assert_format_6_has_aged(site, credentials)
+        if format >= 7:
+            assert_format_7_has_aged(site)
 
 
 @pytest.mark.slow
@@ -137,8 +143,11 @@ def test_the_clubs_announcement_ends_and_its_members_still_log_in(
         site.log_in("alice")
         [announcement] = read_own(site, "alice", "announcements")["announcements"]
         assert (announcement["text"], announcement["read"]) == (club_5.READ_ANNOUNCEMENT, True)
-        use_factors(site, read_credentials(format, "sqlite", club=True))
+        credentials = read_credentials(format, "sqlite", club=True)
+        use_factors(site, credentials)
         use_identities(site, provider)
+        if format >= 7:
+            assert club_7.try_reclaim(site, credentials) == 422
 
 
 def assert_format_4_has_aged(
@@ -194,6 +203,15 @@ def assert_format_6_has_aged(site: Site, credentials: Credentials) -> None:
     # The failed attempts and the failing inbox are pruned.
     page = site.ask(MODERATOR, "GET", federating_6.host_page_of(LARGE_HOST))
     assert (page.status_code, writing_6.FAILING_INBOX in page.text) == (200, False)
+
+
+def assert_format_7_has_aged(site: Site) -> None:
+    for name in writing_7.PEOPLE:
+        site.log_in(name)
+    using_7.use_search(site)
+    wait_until(
+        lambda: using_7.list_feed(site, "boris", "@boris") == [*writing_7.WAITING_TWEETS], 60
+    )
 
 
 def list_lasting(before: list[Read], format: int) -> list[Read]:

@@ -6,12 +6,12 @@ from email.utils import formatdate
 from urllib.parse import urlsplit
 
 from deploy.local.conditions import wait_until
-from tests.formats import federating_6, writing_6
+from tests.formats import federating_6, remote_sites, writing_6
 from tests.formats.credentials import Credentials
 from tests.formats.federating_5 import actor_of, send
 from tests.formats.federating_6 import find_in_feed
 from tests.formats.people import MODERATOR, Json, Site, email_of, password_of
-from tests.formats.remote_sites import load_person, wait_for_activity
+from tests.formats.remote_sites import wait_for_activity
 from tests.formats.writing_5 import find_tweet
 from tests.formats.writing_6 import HAS_LEFT
 from tests.support.servers.peers import Peer, Person
@@ -65,12 +65,7 @@ def _readmit(site: Site) -> None:
 def load_people(credentials: Credentials, peer: Peer, small_peer: Peer) -> dict[str, Person]:
     """Lets the peers serve their people again. Returns them by name."""
     peer.routes[writing_6.REFUSING_INBOX] = peer.accept
-    return {
-        name: load_person(credentials, host, name)
-        for host in (peer, small_peer)
-        for name, document in credentials.actors.items()
-        if document["id"].startswith(host.url)
-    }
+    return remote_sites.load_people(credentials, peer, small_peer)
 
 
 def federate(

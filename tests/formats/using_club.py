@@ -10,7 +10,7 @@ from django_otp.oath import TOTP
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
-from tests.formats import club_5, club_6
+from tests.formats import club_5, club_6, club_7
 from tests.formats.club_5 import open_browser
 from tests.formats.credentials import Credentials
 from tests.formats.loopback import run_servers
@@ -50,6 +50,8 @@ def assert_club_opens_intact(
             use_identities(site, provider)
             if format >= 6:
                 club_6.use_broadcasts(site, servers)
+            if format >= 7:
+                club_7.use(site, servers, credentials)
 
     # The stored mark keeps a start without the variable from publishing the tweets.
     opened = start(folder, "serve", "--port", str(ports.find_free()), at=at, DATABASE_URL=url)

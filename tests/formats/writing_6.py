@@ -30,7 +30,7 @@ def write(site: Site, credentials: Credentials) -> list[str]:
     code = create_invitation(site, credentials, INVITATION, max_uses=len(PEOPLE) + 1)
     for name in ("xavier", "nadia", "lucas", HAS_LEFT):
         site.register(name, invitation=code)
-    _register_with_a_typo(site, "zelda", code)
+    register_with_a_typo(site, "zelda", code)
     tweets = [_post_named_poll(site), _post_ten_photos(site), site.post(HAS_LEFT, FAREWELL)]
 
     site.submit(f"{member_page_of(site, HAS_LEFT)}mark_as_left/", reason="Moved away")
@@ -44,12 +44,12 @@ def member_page_of(site: Site, name: str) -> str:
     return f"/admin/accounts/user/{site.ids[name]}/"
 
 
-def _register_with_a_typo(site: Site, name: str, invitation: str) -> None:
+def register_with_a_typo(site: Site, name: str, invitation: str) -> None:
     """Registers the person with a wrong e-mail address, which the administrator corrects."""
     body = {"username": name, "email": email_of(f"{name}.typo"), "password": password_of(name)}
     user = site.do("", "POST", "/users/register", invitation=invitation, **body)["user"]
-    form = {"_selected_action": user["id"], "email": email_of(name), "reason": "A typo"}
-    site.submit("/admin/accounts/user/", action="correct_email", **form)
+    form = f"/admin/accounts/user/{user['id']}/change_email/"
+    site.submit(form, email=email_of(name), reason="A typo")
     site.log_in(name)
 
 
