@@ -12,7 +12,6 @@ def list_jobs() -> Jobs:
             "accounts.services.auth.password_reset.mail_links",
             "accounts.services.auth.revocations.restore_revocations",
             "accounts.services.filters.end_filters",
-            "accounts.services.folded_names.fold_names",
             "accounts.services.mailing.send_mails",
             "accounts.services.relations.blocks.end_mutes",
             "accounts.services.relations.follow_requests.accept_open_requests",

@@ -9,7 +9,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.db import connections
 from django.utils.module_loading import import_string
 
-from common.database.newer_databases import check_databases
+from common.database.version_check import check_databases
 from common.jobs import collect_jobs
 from common.observability import monitor
 from common.postgresql import deadlines

@@ -1,7 +1,7 @@
 from django.apps import AppConfig
 from django.contrib.admin.apps import SimpleAdminConfig
 
-from common.database import newer_databases
+from common.database import version_check
 from common.observability import tracing
 
 
@@ -11,7 +11,7 @@ class TwitterProjectConfig(AppConfig):
 
     def ready(self) -> None:
         tracing.start()
-        newer_databases.install()
+        version_check.install()
 
 
 class AdminConfig(SimpleAdminConfig):

@@ -4,15 +4,15 @@ import os
 import re
 import sys
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 
 import django
-from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import CommandError, execute_from_command_line, load_command_class
-from django.db import DatabaseError
 from environs import EnvError, EnvValidationError
 
+from common.database import version_check
 from common.errors import OUTAGES, ServiceError, is_outage, one_line
 from twitter_project import env_file, folders
 from upkeep import variable_sources
@@ -23,6 +23,13 @@ _SETTINGS_VARIABLE = env_file.SETTINGS_VARIABLE
 # These commands write the installation's `.env`, so they start without settings and call `set_up`
 # later.
 _SITE_CREATING_COMMANDS = ("init", "restore")
+# These commands may open a database that lacks migrations. The servers among them refuse it after
+# their chance to migrate.
+_COMMANDS_BEFORE_MIGRATING = (
+    *("migrate", "migrate_databases", "makemigrations", "showmigrations", "sqlmigrate"),
+    *("backup", "check", "shell", "test"),
+    *("serve", "runserver", "run_live_server", "run_media_server"),
+)
 # Our words for the messages of environs that do not begin with "Must".
 _REQUIREMENTS = {
     "Not a valid boolean.": "must be on or off",
@@ -43,8 +50,10 @@ def run(arguments: Sequence[str]) -> None:
         return
     try:
         _execute([PROGRAM, *arguments[1:]])
-    except (DatabaseError, ServiceError, *OUTAGES) as error:
-        _exit_on_server_error(error)
+    except version_check.WrongVersion as error:
+        sys.exit(_explain_wrong_version(error))
+    except (ServiceError, *OUTAGES) as error:
+        sys.exit(_explain_server_error(error))
     except EnvValidationError as error:
         sys.exit(_explain_invalid_variable(error))
     except (EnvError, ImproperlyConfigured) as error:
@@ -78,6 +87,8 @@ def _execute(arguments: list[str]) -> None:
     _choose_settings(may_lack_file=False)
     if (file := env_file.loaded()) and not has_settings:
         _protect_site(file, command)
+    if command not in _COMMANDS_BEFORE_MIGRATING:
+        version_check.require_migrations()
     execute_from_command_line(arguments)
 
 
@@ -108,19 +119,17 @@ def _explain_invalid_variable(error: EnvValidationError) -> str:
     return f"{variable_sources.describe(name)} {' and '.join(requirements)}"
 
 
-def _exit_on_server_error(error: Exception) -> None:
-    text = one_line(error)
-    if is_outage(error):
-        text = f"a server does not answer: {text}{variable_sources.format_cause(error)}"
-    if not apps.ready:
-        sys.exit(text)
-    from upkeep import lost_data  # these modules need the settings
-    from upkeep.unmigrated import UNMIGRATED_MESSAGE, is_unmigrated
+def _explain_wrong_version(error: version_check.WrongVersion) -> str:
+    """Names a lost database instead of its missing migrations, whose remedy would hide the loss."""
+    from upkeep import lost_data  # needs the settings
 
-    if is_unmigrated():
+    with suppress(*OUTAGES), version_check.accept_unmigrated():
         if lost_data.is_lost():
-            sys.exit(lost_data.format_refusal())
-        sys.exit(UNMIGRATED_MESSAGE)
-    if isinstance(error, DatabaseError) and not is_outage(error):
-        raise error
-    sys.exit(text)
+            return lost_data.format_refusal()
+    return str(error)
+
+
+def _explain_server_error(error: Exception) -> str:
+    if is_outage(error):
+        return f"a server does not answer: {one_line(error)}{variable_sources.format_cause(error)}"
+    return one_line(error)

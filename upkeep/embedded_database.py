@@ -42,6 +42,17 @@ def release() -> None:
         _lock_file = None
 
 
+def is_claimed_by_another() -> bool:
+    if _lock_file is not None or not _lock_path().exists():
+        return False
+    with _lock_path().open() as file:
+        try:
+            fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return True
+    return False
+
+
 def last_url() -> str | None:
     """Returns the URL of the process that claimed the data, whether or not it still runs."""
     try:

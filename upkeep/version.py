@@ -7,7 +7,7 @@ change.
 
 VERSION = "0.8.0.dev0"
 # The first change to the stored data after a release raises this number.
-DATA_FORMAT = 7
+DATA_FORMAT = 8
 
 
 def describe_version() -> str:

@@ -10,8 +10,6 @@ class Session(models.Model):
     tokens = models.BinaryField()
     # The time at which the access token expires.
     expires_at = models.DateTimeField()
-    # Unused. The column stays, because the last release selects it, and a rollback needs it.
-    refreshing_until = models.DateTimeField(null=True)
     # The refresh token expires `SESSION_DAYS` after this time.
     refreshed_at = models.DateTimeField(db_index=True)
 

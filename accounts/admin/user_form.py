@@ -23,9 +23,11 @@ from common.http.serializers import validate
 from common.text.lines import in_one_line
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.domain.constants import (
+    MAX_BIO_LENGTH,
     MAX_FIELD_NAME_LENGTH,
     MAX_FIELD_VALUE_LENGTH,
     MAX_PROFILE_FIELDS,
+    MAX_REMOTE_BIO_LENGTH,
     PROFILE_TEXTS,
 )
 
@@ -88,12 +90,15 @@ class UserForm(forms.ModelForm):  # type: ignore[type-arg]
         help_text=gettext_lazy("They stop leading to this account."),
     )
 
-    class Meta:
-        field_classes = {"bio": MultilineField}  # noqa: RUF012 Django only reads it
-        widgets = {"bio": forms.Textarea({"rows": 4})}  # noqa: RUF012
-
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
+        if "bio" in self.fields:
+            self.fields["bio"] = MultilineField(
+                label=self.fields["bio"].label,
+                max_length=MAX_REMOTE_BIO_LENGTH if self.instance.is_remote else MAX_BIO_LENGTH,
+                required=False,
+                widget=forms.Textarea({"rows": 4}),
+            )
         for row, custom_field in zip(
             CUSTOM_FIELD_ROWS, load_fields(self.instance.fields), strict=False
         ):

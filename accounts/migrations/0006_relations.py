@@ -79,7 +79,6 @@ class Migration(migrations.Migration):
                 'constraints': [models.UniqueConstraint(fields=('tag', 'user'), name='accounts_tagfollow_once')],
             },
         ),
-        # The columns come last, because each holds the table's lock until the migration ends.
         migrations.AddField(
             model_name='user',
             name='bot',

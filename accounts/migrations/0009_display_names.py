@@ -4,12 +4,10 @@ import accounts.models.users
 import django.db.models.functions.text
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-
-    atomic = False
 
     dependencies = [
         ('accounts', '0008_reset_requests'),
@@ -17,11 +15,11 @@ class Migration(migrations.Migration):
     ]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='user',
             index=models.Index(condition=models.Q(('unlocking', True)), fields=['id'], name='accounts_user_unlocking'),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='user',
             index=models.Index(accounts.models.users.Bytewise(django.db.models.functions.text.Lower('display_name')), name='accounts_user_display_name'),
         ),

@@ -2,19 +2,17 @@
 
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-
-    atomic = False
 
     dependencies = [
         ('accounts', '0009_display_names'),
     ]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='mute',
             index=models.Index(condition=models.Q(('until', None), _negated=True), fields=['until'], name='accounts_mute_until'),
         ),

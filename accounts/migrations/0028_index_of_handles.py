@@ -1,19 +1,16 @@
 from django.db import migrations, models
 from django.db.models.functions import Lower
 
-from common.database.unique_index import UniqueIndex
-from common.indexes import AddIndexOnline
-
 
 class Migration(migrations.Migration):
-    atomic = False
     dependencies = [("accounts", "0027_remote_people")]
 
-    # Old code leaves the column null, so it cannot violate the index.
     operations = [
-        AddIndexOnline(
+        # An interrupted upgrade may have left the index: see `common.indexes`.
+        migrations.RunSQL("DROP INDEX IF EXISTS accounts_user_handle_unique", migrations.RunSQL.noop),
+        migrations.AddConstraint(
             "user",
-            UniqueIndex(
+            models.UniqueConstraint(
                 Lower("handle"),
                 condition=models.Q(handle__isnull=False),
                 name="accounts_user_handle_unique",

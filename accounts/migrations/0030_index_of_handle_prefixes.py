@@ -2,15 +2,14 @@ from django.db import migrations, models
 from django.db.models.functions import Lower
 
 from accounts.models.users import Bytewise
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
     dependencies = [("accounts", "0029_domain_blocks")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             "user",
             models.Index(
                 Bytewise(Lower("handle")),

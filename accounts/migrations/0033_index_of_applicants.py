@@ -1,15 +1,13 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [("accounts", "0032_identities")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name="application",
             index=models.Index(fields=["subject"], name="accounts_application_subject"),
         ),

@@ -1,15 +1,13 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [("accounts", "0038_renaming")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='formerusername',
             index=models.Index(fields=['user_id'], name='accounts_formername_owner'),
         ),

@@ -19,7 +19,6 @@ class Names(models.Func):
     output_field = models.TextField()
 
 
-USER_NAMES = Names("username", "display_name")
 FOLDED_NAMES = Names("username", "folded_name")
 
 

@@ -14,12 +14,11 @@ from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from accounts.auth import demo_password
-from accounts.models.folded_names import IS_OUTDATED, FoldedNameField
+from accounts.models.folded_names import FoldedNameField
 from accounts.models.former_usernames import FormerUsername
 from accounts.models.name_words import (
     FOLDED_NAMES,
     SHOWN_NAME,
-    USER_NAMES,
     Bytewise,
     FirstWord,
     LastWord,
@@ -29,7 +28,6 @@ from accounts.models.name_words import (
 from accounts.models.user_queries import UserQuerySet
 from accounts.passwords import normalize_password
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
-from common.database.unique_index import UniqueIndex
 from common.email_domains import with_ascii_domain
 from common.ids import new_id
 from grpc_services.domain.constants import EVERYONE
@@ -124,8 +122,6 @@ class User(AbstractBaseUser, PermissionsMixin):
     # Null until the user has decided on sharing, then `NOT_SHARING` or the id at which sharing
     # began. Read it through `has_decided_on_sharing`, `is_sharing` and `sharing_start_id`.
     federates_from = models.BigIntegerField(null=True, blank=True)
-    # Unused. The column stays, because the last release selects it, and a rollback needs it.
-    has_never_shared = models.BooleanField(default=False, db_default=False)
     # The remote accounts that may move their followers here: a list of `{"user_id", "username",
     # "uri"}`. These are copies, because servers still check an alias after its account is deleted.
     aliases = models.JSONField(null=True, blank=True)
@@ -135,11 +131,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     display_name = models.CharField(gettext_lazy("Display name"), max_length=50, blank=True)
     # see `accounts.models.folded_names`
     folded_name = FoldedNameField(editable=False, blank=True, default="", db_default="")
-    folded_from = FoldedNameField(editable=False, blank=True, default="", db_default="")
-    bio = models.CharField(gettext_lazy("Bio"), max_length=160, blank=True)
-    # A remote person's whole bio, if `bio` has only its beginning. A wider `bio` would break the
-    # prepared statements of running processes.
-    long_bio = models.TextField(blank=True, default="", db_default="")
+    # up to `MAX_BIO_LENGTH` characters, or `MAX_REMOTE_BIO_LENGTH` for a remote person
+    bio = models.TextField(gettext_lazy("Bio"), blank=True)
     website = models.CharField(
         gettext_lazy("Website"), max_length=200, blank=True, default="", db_default=""
     )
@@ -213,17 +206,17 @@ class User(AbstractBaseUser, PermissionsMixin):
         constraints: ClassVar = [
             models.UniqueConstraint(Lower("username"), name="accounts_user_username_unique"),
             models.UniqueConstraint(Lower("email"), name="accounts_user_email_unique"),
+            models.UniqueConstraint(
+                Lower("handle"),
+                condition=Q(handle__isnull=False),
+                name="accounts_user_handle_unique",
+            ),
             models.CheckConstraint(
                 condition=Q(num_followers__gte=0) & Q(num_following__gte=0),
                 name="accounts_user_counters_not_negative",
             ),
         ]
         indexes: ClassVar = [
-            UniqueIndex(
-                Lower("handle"),
-                condition=Q(handle__isnull=False),
-                name="accounts_user_handle_unique",
-            ),
             # This index serves `UserQuerySet.with_handle_prefix`
             models.Index(
                 Bytewise(Lower("handle")),
@@ -232,15 +225,12 @@ class User(AbstractBaseUser, PermissionsMixin):
             ),
             # This index serves `UserQuerySet.with_shown_name_prefix` and the page *Members*
             models.Index(SHOWN_NAME, "id", name="accounts_user_shown_name"),
-            models.Index(fields=["id"], condition=IS_OUTDATED, name="accounts_user_unfolded"),
             # These three serve `accounts.selectors.misspelt`
             models.Index(Bytewise(Lower("display_name")), name="accounts_user_display_name"),
             models.Index(Lower(FirstWord("display_name")), name="accounts_user_first_word"),
             models.Index(Lower(LastWord("display_name")), name="accounts_user_last_word"),
             # This index serves `UserQuerySet.with_words`
             WordIndex(Words(FOLDED_NAMES), name="accounts_user_folded_words"),
-            # Only processes of 0.6.0 read this index
-            WordIndex(Words(USER_NAMES), name="accounts_user_name_words"),
             # Speeds up the admin's filters, which match few rows
             models.Index(
                 fields=["-id"],

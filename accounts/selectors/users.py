@@ -21,8 +21,8 @@ from common.limits.periods import RENAMING_PAUSE
 from grpc_services.clients import media
 from grpc_services.clients.accounts import HiddenUsers, User
 
-# Apart from the last two, the public columns have the names of the `User` dataclass's fields.
-_PUBLIC_COLUMNS = (*(field.name for field in fields(User)), "handle", "long_bio")
+# Apart from the last one, the public columns have the names of the `User` dataclass's fields.
+_PUBLIC_COLUMNS = (*(field.name for field in fields(User)), "handle")
 _ACTIVE_SQL = f"SELECT {', '.join(_PUBLIC_COLUMNS)} FROM accounts_user WHERE suspended_at IS NULL"  # noqa: S608 no user input
 _BY_IDS_SQL = f"{_ACTIVE_SQL} AND id = ANY(%(ids)s)"
 _BY_NAME_SQL = f"{_ACTIVE_SQL} AND lower(username) = %(name)s"
@@ -56,7 +56,6 @@ def _user_from_row(row: Iterable[Any]) -> User:
     columns = dict(zip(_PUBLIC_COLUMNS, row, strict=True))
     columns["username"] = columns.pop("handle") or columns["username"]
     columns["display_name"] = columns["display_name"] or columns["username"]
-    columns["bio"] = columns.pop("long_bio") or columns["bio"]
     # The stored counter is negative if a tweet's deletion was counted before its creation.
     columns["num_tweets"] = max(0, columns["num_tweets"])
     columns["fields"] = load_fields(columns["fields"])

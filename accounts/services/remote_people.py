@@ -26,10 +26,8 @@ from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import no_such
 from common.privacy import require_privacy_enabled
-from common.text.cutting import cut
 from grpc_services import permissions
 from grpc_services.clients.remote_people import RemoteProfile, make_placeholder
-from grpc_services.domain.constants import MAX_BIO_LENGTH
 from hydration.invalidate import Change, drop_after_commit
 
 
@@ -44,9 +42,7 @@ def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
             _update(former_owner, {"handle": make_placeholder(former_owner.id, former_owner.url)})
             save_domains(former_owner)
         columns = profile._asdict() | {"handle": handle, "fields": dump_fields(profile.fields)}
-        columns |= fold_name(profile.display_name)
-        bio = cut(profile.bio, MAX_BIO_LENGTH)
-        _update(user, columns | {"bio": bio, "long_bio": "" if bio == profile.bio else profile.bio})
+        _update(user, columns | {"folded_name": fold_name(profile.display_name)})
         save_domains(user)
 
 

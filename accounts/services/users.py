@@ -74,9 +74,7 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
         }
         check_profile(**cast(Profile, new_values))
         if "display_name" in changed_names:
-            columns |= fold_name(columns["display_name"])
-        if "bio" in new_values:
-            columns["long_bio"] = ""
+            columns["folded_name"] = fold_name(columns["display_name"])
         if "locked" in changed_names:
             if changes["locked"]:
                 require_privacy_enabled()

@@ -24,10 +24,10 @@ CREATE TEMP TABLE inward AS SELECT pid(10 * $N + row_number() OVER ()) id, u, n 
 ANALYZE person, post, outward, inward;
 
 UPDATE accounts_user SET federates_from = 1;
-INSERT INTO accounts_user (id, username, email, handle, url, display_name, folded_from, folded_name, created_at,
+INSERT INTO accounts_user (id, username, email, handle, url, display_name, folded_name, created_at,
   num_tweets, num_followers, num_following)
 SELECT rid(n), '~' || rid(n), n || '@remote.invalid', name || '@' || domain, uri_of(n), initcap(name),
-  initcap(name), name, at(rid(n)), $T, coalesce(o.c, 0), coalesce(i.c, 0) FROM person
+  name, at(rid(n)), $T, coalesce(o.c, 0), coalesce(i.c, 0) FROM person
 LEFT JOIN (SELECT n, count(*) c FROM outward GROUP BY 1) o USING (n)
 LEFT JOIN (SELECT n, count(*) c FROM inward GROUP BY 1) i USING (n) ORDER BY n;
 INSERT INTO accounts_persondomain (user_id, domain) SELECT rid(n), domain FROM person;
@@ -81,4 +81,3 @@ UPDATE federation_actor SET kept_at = at(id), fetched_at = at(id) WHERE id BETWE
 INSERT INTO tweets_tweettag (tag, tweet_id, is_remote)
 SELECT CASE i % 10 WHEN 4 THEN 'faraway' ELSE 'topic' || floor(($N * .4) ^ random()) END, pid(i), true FROM post
 WHERE i % 10 IN (4, 5);
-UPDATE tweets_completion SET next_id = pid(9 * $T + 1);

@@ -69,9 +69,9 @@ CREATE TEMP TABLE follow AS SELECT tid(floor(random() * $T)::int) + row_number()
 ) f WHERE a <> b;
 ANALYZE liked, follow;
 
-INSERT INTO accounts_user (id, username, email, display_name, folded_from, folded_name, bio, password, created_at,
+INSERT INTO accounts_user (id, username, email, display_name, folded_name, bio, password, created_at,
   locked, is_staff, is_superuser, two_factor, avatar, num_tweets, num_followers, num_following)
-SELECT uid(n), name_of(n), name_of(n) || '@example.com', shown, shown, lower(shown),
+SELECT uid(n), name_of(n), name_of(n) || '@example.com', shown, lower(shown),
   'Writes about this and that.', '$PASSWORD', at(uid(n)), n = 2, n = 7, n = 7, n >= 10 AND n % 5 = 0,
   CASE WHEN n % 2 = 1 THEN picture(uid(n) + 1) ELSE '' END, coalesce(t.c, 0), coalesce(b.c, 0), coalesce(a.c, 0)
 FROM generate_series(1, $N) n CROSS JOIN LATERAL
@@ -135,8 +135,7 @@ SELECT 'tweet.created:' || tid(i), uid(u), 1, at(tid(i)) FROM entry WHERE i > $T
 INSERT INTO messaging_outboxevent (id, routing_key, body, created_at, published_at)
 SELECT tid(i) + g, 'tweet.liked', '{}', at(tid(i)), at(tid(i)) FROM generate_series($T - $T / 600, $T) i,
     generate_series(1, 3) g;
-INSERT INTO tweets_completion (version, started_at, claimed_until, first_id, next_id) VALUES ($BACKFILL, at(tid(0)),
-    at(tid(0)), 0, tid($T));
+INSERT INTO tweets_completion (version, claimed_until, first_id) VALUES ($BACKFILL, at(tid(0)), 0);
 
 -- A chat's id is a hash modulo 2^63 - 1, in which 2^64 is 2.
 CREATE TEMP TABLE message AS SELECT i, u, to_u, (1 + (
@@ -222,9 +221,9 @@ INSERT INTO accounts_announcement (id, text, starts_at, updated_at) VALUES (1, '
 INSERT INTO accounts_announcementread (user_id, announcement_id) SELECT uid(n), 1 FROM generate_series(10, $N, 2) n;
 
 -- Every fifth user has all kinds of second factors, and a pending log-in.
-INSERT INTO accounts_user (id, username, email, display_name, folded_from, folded_name, password, created_at,
+INSERT INTO accounts_user (id, username, email, display_name, folded_name, password, created_at,
   session_epoch, two_factor)
-SELECT uid(n), name, name || '@example.com', name, name, name, '$PASSWORD', at(uid(n)), 1, true
+SELECT uid(n), name, name || '@example.com', name, name, '$PASSWORD', at(uid(n)), 1, true
 FROM (VALUES (0, 'guarded'), (-1, 'halfway')) people (n, name);
 CREATE TEMP TABLE enrolled AS SELECT id, session_epoch FROM accounts_user WHERE two_factor;
 INSERT INTO otp_totp_totpdevice (user_id, name, confirmed, key, step, t0, digits, tolerance, drift, last_t,

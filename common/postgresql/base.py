@@ -34,7 +34,6 @@ from psycopg2.errors import InvalidParameterValue, ReadOnlySqlTransaction
 from common.database.queries import PreparedStatement
 from common.errors import Unavailable
 from common.postgresql import deadlines, prepared, waiting
-from common.postgresql.schema import SchemaEditor
 from common.postgresql.sharing import SharingWrapper
 from common.resilience.breakers import Breaker
 
@@ -78,7 +77,6 @@ class _Operations(DatabaseOperations):
 
 class DatabaseWrapper(SharingWrapper):
     ops_class = _Operations
-    SchemaEditorClass = SchemaEditor
     shared_attributes = (*SharingWrapper.shared_attributes, "_configured_servers", "_server")
     _configured_servers: Server
     _server: Server  # the open connection's server

@@ -2,18 +2,16 @@
 
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [
         ('federation', '0004_following'),
     ]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='actor',
             index=models.Index(fields=['kept_at'], name='federation_actor_kept'),
         ),

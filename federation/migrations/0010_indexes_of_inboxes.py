@@ -1,18 +1,16 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [("federation", "0009_real_servers")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             "actor", models.Index(fields=["inbox", "inbox_host"], name="federation_actor_inbox")
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             "incoming",
             models.Index(
                 condition=models.Q(num_places__gt=1),
@@ -20,7 +18,7 @@ class Migration(migrations.Migration):
                 name="federation_incoming_large",
             ),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             "unverified",
             models.Index(
                 condition=models.Q(num_places__gt=1),

@@ -80,9 +80,6 @@ class Delivery(models.Model):
     is_for_host = models.BooleanField(default=False, db_default=False)
     # the inboxes that have refused it since it last waited, separated by spaces
     refused_inboxes = models.TextField(default="", db_default="")
-    # Its readers have got copies at their own inboxes, so it is dropped. It stays behind them only
-    # for the workers of version 0.6.0, which skip such copies.
-    is_split = models.BooleanField(default=False, db_default=False)
     # how often it has waited for an earlier activity
     num_waits = models.SmallIntegerField(default=0, db_default=0)
     # The next two fields are set while it waits in its host's side lane.

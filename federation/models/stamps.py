@@ -11,8 +11,8 @@ class Stamp(models.Model):
     # the quote, which is a local tweet or a remote post
     id = models.BigIntegerField(primary_key=True)
     uri = models.TextField(db_index=True)
-    # the quoted author; without a constraint, so that 0.5.0 can delete actors after a rollback
-    actor = models.ForeignKey(Actor, models.CASCADE, related_name="stamps", db_constraint=False)
+    # the quoted author
+    actor = models.ForeignKey(Actor, models.CASCADE, related_name="stamps")
 
     def __str__(self) -> str:
         return self.uri

@@ -5,10 +5,8 @@ from contextlib import suppress
 
 from django.conf import settings
 from django.core.management.base import CommandError
-from django.db import connections
 
 from common.database.queries import find_row
-from common.database.transactions import alias
 from common.errors import OUTAGES
 from federation.models import DomainRule, SiteState
 
@@ -21,7 +19,7 @@ def check_at_start() -> None:
         state = find_state()
         if not (state and state.is_paused):
             check_settings(state)
-            if settings.FEDERATES and _has_table():
+            if settings.FEDERATES:
                 _get_state()
 
 
@@ -49,8 +47,8 @@ def check_settings(state: SiteState | None) -> None:
 
 
 def find_state() -> SiteState | None:
-    """Returns None if the site has never federated. It works before the migrations, too."""
-    return SiteState.objects.first() if _has_table() else None
+    """Returns None if the site has never federated."""
+    return SiteState.objects.first()
 
 
 def is_active() -> bool:
@@ -68,7 +66,3 @@ def pause() -> bool:
 
 def _get_state() -> SiteState:
     return SiteState.objects.get_or_create(id=SiteState.ID, defaults={"url": settings.SITE_URL})[0]
-
-
-def _has_table() -> bool:
-    return SiteState._meta.db_table in connections[alias("federation")].introspection.table_names()

@@ -1,26 +1,24 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-
-    atomic = False
 
     dependencies = [
         ('media', '0002_moderation'),
     ]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='media',
             index=models.Index(condition=models.Q(('visibility__in', ('followers', 'mentioned'))), fields=['user_id', '-id'], name='media_restricted'),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='media',
             index=models.Index(condition=models.Q(('purpose', 'tweet'), _negated=True), fields=['user_id'], name='media_of_profile'),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='media',
             index=models.Index(fields=['user_id', 'holder_id', 'id'], name='media_by_use'),
         ),

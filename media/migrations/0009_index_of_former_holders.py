@@ -1,15 +1,13 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [("media", "0008_former_holders")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name="media",
             index=models.Index(
                 fields=["former_holder_id"],

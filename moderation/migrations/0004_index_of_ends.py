@@ -1,15 +1,13 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [("moderation", "0003_appeals_and_ends")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name="action",
             index=models.Index(
                 condition=models.Q(("ends_at__isnull", False), ("has_ended", False)),

@@ -1,15 +1,13 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [("moderation", "0007_other_servers")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name="report",
             index=models.Index(
                 condition=models.Q(("reporter_host__isnull", False)),
@@ -17,7 +15,7 @@ class Migration(migrations.Migration):
                 name="moderation_of_host",
             ),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name="report",
             index=models.Index(
                 condition=models.Q(("reporter_host__isnull", False)),
@@ -25,7 +23,7 @@ class Migration(migrations.Migration):
                 name="moderation_key_of_host",
             ),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name="snapshot",
             index=models.Index(fields=["tweet_id"], name="moderation_reported_tweet"),
         ),

@@ -1,18 +1,16 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-
-    atomic = False
 
     dependencies = [
         ('notifications', '0005_chat_indexes'),
     ]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='notification',
             index=models.Index(condition=models.Q(('kind__in', ('mention', 'reply', 'quote', 'edited', 'poll'))), fields=['user_id', '-id'], name='notifications_of_posts'),
         ),

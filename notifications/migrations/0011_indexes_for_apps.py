@@ -1,22 +1,20 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-
-    atomic = False
 
     dependencies = [
         ('notifications', '0010_app_ids'),
     ]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='notification',
             index=models.Index(condition=models.Q(('chat_id__gt', 0), ('kind', 'quote'), ('state', 0)), fields=['user_id', '-id'], name='notifications_quotes_in_chats'),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='subscription',
             index=models.Index(fields=['endpoint'], name='notifications_by_endpoint'),
         ),

@@ -115,7 +115,6 @@ class Migration(migrations.Migration):
             model_name='tweetversion',
             index=models.Index(fields=['tweet_id', 'id'], name='tweets_version_of'),
         ),
-        # The columns come last, because each holds the table's lock until the migration ends.
         migrations.AddField(
             model_name='tweet',
             name='content_warning',

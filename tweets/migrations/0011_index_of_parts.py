@@ -1,18 +1,16 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-
-    atomic = False
 
     dependencies = [
         ('tweets', '0010_gap'),
     ]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='tweet',
             index=models.Index(condition=models.Q(('parent_user_id', models.F('user_id'))), fields=['root_id', 'user_id', 'id'], name='tweets_tweet_parts'),
         ),

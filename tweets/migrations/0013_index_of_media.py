@@ -1,18 +1,16 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-
-    atomic = False
 
     dependencies = [
         ('tweets', '0012_media'),
     ]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='tweet',
             index=models.Index(condition=models.Q(('media', ''), _negated=True), fields=['user_id', '-id'], name='tweets_tweet_with_media'),
         ),

@@ -1,26 +1,24 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-
-    atomic = False
 
     dependencies = [
         ('tweets', '0019_imported_tags'),
     ]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='tweet',
             index=models.Index(condition=models.Q(('imported', False)), fields=['user_id', '-id'], name='tweets_tweet_posted_by'),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='tweet',
             index=models.Index(condition=models.Q(('imported', False)), fields=['-id'], name='tweets_tweet_posted'),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name='tweettag',
             index=models.Index(condition=models.Q(('imported', False)), fields=['tag', 'tweet_id'], name='tweets_tag_posted'),
         ),

@@ -1,7 +1,5 @@
 from django.db import migrations, models
 
-from common.constraints import AddCheckForNewRows
-
 
 class Migration(migrations.Migration):
     dependencies = [("tweets", "0022_draft_widest")]
@@ -11,7 +9,7 @@ class Migration(migrations.Migration):
         migrations.AddField(
             "tweet", "inherits_recipients", models.BooleanField(blank=True, null=True)
         ),
-        AddCheckForNewRows(
+        migrations.AddConstraint(
             "tweet",
             models.CheckConstraint(
                 condition=models.Q(recipients__isnull=True) | models.Q(mentions=""),

@@ -1,15 +1,13 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline, RemoveIndexOnline
+from common.indexes import AddOrReplaceIndex, RemoveIndexIfExists
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [("tweets", "0026_imported_replies")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             "tweet",
             models.Index(
                 condition=models.Q(parent_id__isnull=True, parent_url__isnull=True),
@@ -17,7 +15,7 @@ class Migration(migrations.Migration):
                 name="tweets_tweet_tab_of_tweets",
             ),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             "tweet",
             models.Index(
                 condition=models.Q(parent_id__isnull=False) | models.Q(parent_url__isnull=False),
@@ -25,7 +23,7 @@ class Migration(migrations.Migration):
                 name="tweets_tweet_tab_of_replies",
             ),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             "origin",
             models.Index(
                 condition=models.Q(alias__isnull=False),
@@ -33,6 +31,6 @@ class Migration(migrations.Migration):
                 name="tweets_origin_alias",
             ),
         ),
-        RemoveIndexOnline("tweet", "tweets_tweet_tweets_tab"),
-        RemoveIndexOnline("tweet", "tweets_tweet_replies_tab"),
+        RemoveIndexIfExists("tweet", "tweets_tweet_tweets_tab"),
+        RemoveIndexIfExists("tweet", "tweets_tweet_replies_tab"),
     ]

@@ -1,15 +1,13 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [("tweets", "0032_remote_posts")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             "tweet",
             models.Index(
                 condition=models.Q(("imported", False), ("repost_of", None), ("url", "")),

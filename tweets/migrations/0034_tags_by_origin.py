@@ -1,15 +1,13 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [("tweets", "0033_local_index")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name="tweettag",
             index=models.Index(
                 condition=models.Q(("is_remote", False)),
@@ -17,7 +15,7 @@ class Migration(migrations.Migration):
                 name="tweets_tag_local",
             ),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name="tweettag",
             index=models.Index(
                 condition=models.Q(("is_remote", True)),
@@ -25,7 +23,7 @@ class Migration(migrations.Migration):
                 name="tweets_tag_remote",
             ),
         ),
-        AddIndexOnline(
+        AddOrReplaceIndex(
             model_name="tweettag",
             index=models.Index(
                 condition=models.Q(("imported", False), ("is_remote", False)),

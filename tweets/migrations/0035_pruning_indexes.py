@@ -1,15 +1,13 @@
 from django.db import migrations, models
 
-from common.indexes import AddIndexOnline
+from common.indexes import AddOrReplaceIndex
 
 
 class Migration(migrations.Migration):
-    atomic = False
-
     dependencies = [("tweets", "0034_tags_by_origin")]
 
     operations = [
-        AddIndexOnline(
+        AddOrReplaceIndex(
             "tweet",
             models.Index(
                 condition=models.Q(root_id__isnull=False, url=""),

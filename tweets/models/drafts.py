@@ -64,21 +64,6 @@ class Draft(models.Model):
         return Draft.objects.filter(id=self.id, updated_at=self.updated_at)
 
 
-class AddressedDraft(models.Model):
-    """Marks a draft that has `recipient_ids`.
-
-    After a rollback, data format 3 would ignore `recipient_ids` and send the draft to the users
-    that its text mentions. It does not delete this row, so the foreign key makes that fail.
-    """
-
-    draft = models.OneToOneField(
-        Draft, on_delete=models.DO_NOTHING, primary_key=True, related_name="+"
-    )
-
-    def __str__(self) -> str:
-        return f"draft {self.draft_id} has recipients"
-
-
 class DraftMedia(models.Model):
     """Records that a draft uses an upload, so that the media service does not prune it.
 

@@ -148,8 +148,7 @@ class Tweet(models.Model):
                 condition=Q(repost_of=None) | Q(content="", parent_id=None),
                 name="tweets_tweet_repost_is_bare",
             ),
-            # A direct message stores its readers either as recipients or as mentions. After a
-            # rollback, this keeps data format 3 from adding a reader by an edit.
+            # A direct message stores its readers either as recipients or as mentions.
             models.CheckConstraint(
                 condition=Q(recipients__isnull=True) | Q(mentions=""),
                 name="tweets_tweet_addressed_has_no_mentions",
@@ -375,10 +374,8 @@ class Completion(models.Model):
 
     # the version of the data that tweets store; a new version restarts the backfill
     version = models.IntegerField(primary_key=True)
-    started_at = models.DateTimeField()
-    # the tweets from this id up to, but not including, `next_id` have been backfilled
+    # the tweets from this id on have been backfilled; 0 once all have
     first_id = models.BigIntegerField()
-    next_id = models.BigIntegerField()
     # the end of the working process's lease, after which another process may take over
     claimed_until = models.DateTimeField()
 

@@ -11,17 +11,15 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from itertools import batched
 
-from django.db.models import QuerySet
+from django.db.models import Max
 from django.utils import timezone
 
 from common.database.transactions import atomic, execute_with_values
-from common.ids import first_id_at
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Mention
 from hydration.invalidate import Change, drop_after_commit
 from messaging import periodic
 from messaging.events import TweetsAmended
 from messaging.outbox import publish
-from messaging.watches import Now
 from tweets import selectors
 from tweets.models import Completion, Recount, ThreadMute, Tweet
 from tweets.services.chats import file_in_chats
@@ -40,11 +38,6 @@ STEP_SECONDS = 1.0
 # The lease lasts longer than backfilling one page takes. If a process is killed, another takes over
 # after this time.
 LEASE_DURATION = timedelta(minutes=1)
-# After `VERSION` is raised, processes of the previous release write incomplete tweets until they
-# are restarted. So new tweets are backfilled too, for this long.
-UPGRADE_WINDOW = timedelta(days=1)
-# A tweet's row commits at most this long after the time in its id.
-COMMIT_DELAY = timedelta(seconds=30)
 
 # This is raw SQL because `bulk_update` takes several times as long.
 _UPDATE_SQL = """
@@ -63,16 +56,9 @@ def backfill_tweets(*, tweet_ids: Collection[int]) -> None:
         _backfill(list(Tweet.objects.tweets().filter(id__in=batch)))
 
 
-def _pending_during_upgrade(now: Now) -> QuerySet[Tweet]:
-    upgrade = Completion.objects.filter(version=VERSION, started_at__gt=now - UPGRADE_WINDOW)
-    return Tweet.objects.tweets().filter(id__gte=upgrade.values("next_id")[:1]).order_by("id")
-
-
-@periodic.when(
-    lambda now: Completion.objects.filter(version=VERSION, first_id__gt=0), _pending_during_upgrade
-)
+@periodic.when(lambda now: Completion.objects.filter(version=VERSION, first_id__gt=0))
 def complete_old_tweets() -> None:
-    """Backfills a few pages of tweets, unless another process holds the lease.
+    """Backfills a few pages of tweets, newest first, unless another process holds the lease.
 
     After a crash, at most one page is repeated.
 
@@ -80,7 +66,7 @@ def complete_old_tweets() -> None:
     """
     now = timezone.now()
     rows = Completion.objects.filter(version=VERSION)
-    if _next_page(rows.first() or _start(now)) is None:
+    if not (rows.first() or _start(now)).first_id:
         return
     lease_until = now + LEASE_DURATION
     if not rows.filter(claimed_until__lte=now).update(claimed_until=lease_until):
@@ -88,9 +74,11 @@ def complete_old_tweets() -> None:
     leased_rows = rows.filter(claimed_until=lease_until)
     ends_at = time.monotonic() + STEP_SECONDS
     try:
-        while (progress := leased_rows.first()) and (page := _next_page(progress)):
-            backfill_tweets(tweet_ids=page.tweet_ids)
-            leased_rows.update(first_id=page.first_id, next_id=page.next_id)
+        while (progress := leased_rows.first()) and progress.first_id:
+            older_tweets = Tweet.objects.tweets().filter(id__lt=progress.first_id).order_by("-id")
+            ids = list(older_tweets.values_list("id", flat=True)[:PAGE_SIZE])
+            backfill_tweets(tweet_ids=ids)
+            leased_rows.update(first_id=min(ids, default=0))
             if time.monotonic() > ends_at:
                 break
     finally:
@@ -98,39 +86,14 @@ def complete_old_tweets() -> None:
 
 
 def _start(now: datetime) -> Completion:
-    first_id = first_id_at(now - COMMIT_DELAY)
-    values = {"started_at": now, "claimed_until": now, "first_id": first_id, "next_id": first_id}
+    newest_id = Tweet.objects.aggregate(id=Max("id"))["id"]
+    values = {"claimed_until": now, "first_id": newest_id + 1 if newest_id else 0}
     with atomic("tweets"):
         progress, is_new = Completion.objects.get_or_create(version=VERSION, defaults=values)
         # Earlier versions may have counted direct messages in `num_tweets`: see `recounting`.
-        if is_new and Tweet.objects.exists():
+        if is_new and newest_id:
             Recount.objects.create(due_at=now)
     return progress
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Page:
-    tweet_ids: Sequence[int]
-    # The values that `Completion` gets after this page.
-    first_id: int
-    next_id: int
-
-
-def _next_page(progress: Completion) -> _Page | None:
-    """Returns the next page to backfill, or None if there is currently nothing to do.
-
-    Tweets that were posted during the upgrade come first. The older tweets follow, newest first.
-    """
-    tweets = Tweet.objects.tweets()
-    until = min(timezone.now() - COMMIT_DELAY, progress.started_at + UPGRADE_WINDOW)
-    new_tweets = tweets.filter(id__gte=progress.next_id, id__lt=first_id_at(until)).order_by("id")
-    if ids := list(new_tweets.values_list("id", flat=True)[:PAGE_SIZE]):
-        return _Page(tweet_ids=ids, first_id=progress.first_id, next_id=ids[-1] + 1)
-    if not progress.first_id:
-        return None
-    old_tweets = tweets.filter(id__lt=progress.first_id).order_by("-id")
-    ids = list(old_tweets.values_list("id", flat=True)[:PAGE_SIZE])
-    return _Page(tweet_ids=ids, first_id=min(ids, default=0), next_id=progress.next_id)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,6 +11,7 @@ It then compares each counter with the user's tweets.
 
 import time
 from collections.abc import Iterable, Sequence
+from datetime import timedelta
 
 from django.db.models import QuerySet
 from django.utils import timezone
@@ -26,10 +27,13 @@ from messaging.models import OutboxEvent
 from tweets import selectors
 from tweets.counting import CountedEvent, increments_of
 from tweets.models import Recount
-from tweets.services.backfill import COMMIT_DELAY, LEASE_DURATION, STEP_SECONDS, UPGRADE_WINDOW
+from tweets.services.backfill import LEASE_DURATION, STEP_SECONDS
 
 USERS_PER_STEP = 100
 EVENTS_PER_STEP = 1000
+SECOND_PASS_DELAY = timedelta(days=1)
+# An event's row commits at most this long after the time in its id.
+COMMIT_DELAY = timedelta(seconds=30)
 
 _ROUTING_KEYS = [event.routing_key for event in (TweetCreated, TweetDeleted, TweetImported)]
 
@@ -74,7 +78,9 @@ def _step(progress: Recount, leased_rows: QuerySet[Recount]) -> None:
     elif progress.is_second_pass:
         leased_rows.delete()
     else:
-        leased_rows.update(is_second_pass=True, user_id=0, due_at=timezone.now() + UPGRADE_WINDOW)
+        leased_rows.update(
+            is_second_pass=True, user_id=0, due_at=timezone.now() + SECOND_PASS_DELAY
+        )
 
 
 def _recount_page(after_id: int, recent_events: QuerySet[OutboxEvent]) -> int | None:

@@ -11,10 +11,8 @@ from pathlib import Path
 
 from django.conf import settings
 from django.core.management.base import CommandError
-from django.db.migrations.loader import MigrationLoader
 from django.utils import timezone
 
-from common.database.newer_databases import BREAKING_MARKER
 from messaging.pairing import storage
 from messaging.pairing.rules import Mismatch
 from upkeep import lost_data
@@ -189,10 +187,6 @@ def read_keys() -> dict[str, str]:
     }
 
 
-def list_known_migrations() -> set[str]:
-    return {f"{app}.{name}" for app, name in MigrationLoader(None).disk_migrations}
-
-
 def _write_secrets(writer: Writer, env: Path | None) -> None:
     writer.write(manifests.KEYS, BytesIO(json.dumps(read_keys()).encode()))
     if env is not None:
@@ -201,7 +195,7 @@ def _write_secrets(writer: Writer, env: Path | None) -> None:
 
 
 def _write_data(writer: Writer, earlier_media: Path | None, report: Report) -> Manifest:
-    databases, known_migrations = list_databases(), list_known_migrations()
+    databases = list_databases()
     media = None if settings.S3_BUCKET else MediaCopy(writer, earlier_media, report)
     if media:
         with report.step(f"Copying the media files in {settings.MEDIA_ROOT}") as report_progress:
@@ -233,7 +227,7 @@ def _write_data(writer: Writer, earlier_media: Path | None, report: Report) -> M
                 is_production=settings.IS_PRODUCTION,
                 has_rabbitmq=bool(settings.RABBITMQ_URL),
                 bucket=settings.S3_BUCKET,
-                databases=_describe(databases, snapshots, known_migrations),
+                databases=_describe(databases, snapshots),
                 services=settings.SERVICE_DATABASES,
                 files=writer.files,
                 bytes=writer.bytes,
@@ -243,24 +237,13 @@ def _write_data(writer: Writer, earlier_media: Path | None, report: Report) -> M
 
 
 def _describe(
-    databases: Mapping[str, Database], snapshots: Mapping[str, Snapshot], known_migrations: set[str]
+    databases: Mapping[str, Database], snapshots: Mapping[str, Snapshot]
 ) -> dict[str, manifests.Database]:
-    """Describes the databases for the manifest.
-
-    Old code may run on a newer PostgreSQL database, and must accept its own backup. So unknown
-    migrations are left out for PostgreSQL, unless they are breaking.
-    """
     return {
         alias: manifests.Database(
             vendor=database.vendor,
             schema=snapshots[alias].schema,
-            migrations=[
-                name
-                for name in list_migrations(snapshots[alias])
-                if name in known_migrations
-                or database.vendor == "sqlite"
-                or BREAKING_MARKER in name
-            ],
+            migrations=list_migrations(snapshots[alias]),
         )
         for alias, database in databases.items()
     }

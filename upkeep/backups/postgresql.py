@@ -1,6 +1,5 @@
 """Backs up and restores a PostgreSQL database. The role needs only to own the database."""
 
-import time
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, closing, contextmanager, suppress
 from io import RawIOBase
@@ -16,12 +15,10 @@ from upkeep.backups.copying import BLOCK_BYTES
 from upkeep.backups.databases import FEDERATION_TABLE, PAUSE_SQL, Commit, Row
 from upkeep.backups.reporting import ProgressCallback
 from upkeep.backups.writing import Writer
-from upkeep.program import COMMANDS, mention
+from upkeep.running_site import refuse_other_sessions
 
 # Holds the tables of an SQLite backup until they are complete.
 STAGING_SCHEMA = "microblog_restoring"
-# The server may need this long to notice that a stopped process has gone.
-_CLOSING_SECONDS = 3.0
 _LOADED_MARKER = b"the backup is loaded"
 
 _NO_TIMEOUTS_SQL = (
@@ -33,12 +30,6 @@ _PAUSE_FEDERATION_SQL = f"""
     DO $$ BEGIN IF to_regclass('{FEDERATION_TABLE}') IS NOT NULL THEN {PAUSE_SQL}; END IF; END $$;
 """
 _TABLES_SQL = "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"
-# Counts the site's other sessions. It ignores unrelated roles, such as a monitoring tool's.
-_OTHER_SESSIONS_SQL = """
-    SELECT count(*) FROM pg_stat_activity JOIN pg_database ON pg_database.oid = datid
-    WHERE pg_database.datname = current_database() AND pid <> pg_backend_pid()
-        AND backend_type = 'client backend' AND (usename = current_user OR usesysid = datdba)
-"""
 # The tables and functions of a schema, without those of extensions. Indexes, sequences and
 # triggers belong to their tables.
 OBJECTS_SQL = """
@@ -139,16 +130,8 @@ class Postgresql:
             self._require_direct(snapshot, allow_proxy)
             for name in ("pg_restore", "psql") if vendor == self.vendor else ():
                 programs.require(name, snapshot.version)
-            deadline = time.monotonic() + _CLOSING_SECONDS
-            while count := snapshot.query(_OTHER_SESSIONS_SQL)[0][0]:
-                if time.monotonic() > deadline:
-                    raise CommandError(
-                        f"other connections ({count}) use {self.display_name}: "
-                        f"stop all processes of the site first{mention(COMMANDS.stop)}, "
-                        "and PgBouncer if it has one"
-                    )
-                time.sleep(0.1)
-                snapshot.query("SELECT pg_stat_clear_snapshot()")
+            with snapshot.connection.cursor() as cursor:
+                refuse_other_sessions(cursor, self.display_name)
 
     def _require_direct(self, snapshot: PostgresqlSnapshot, allow_proxy: bool) -> None:
         """Raises if the connection goes through a pooler, unless `allow_proxy` is set.

@@ -6,13 +6,13 @@ from dataclasses import dataclass, field
 from django.conf import settings
 from django.core.management.base import CommandError
 
+from common.database.version_check import list_known_migrations
 from common.errors import OUTAGES, Unavailable, one_line
 from media import files
 from messaging.pairing import storage
 from search.index import index
 from search.indexing import pairing as index_pairing
 from upkeep.backups import emptying, media_loading
-from upkeep.backups.creating import list_known_migrations
 from upkeep.backups.databases import Database, Snapshot, Unreadable, count_accounts, read_identity
 from upkeep.backups.manifest import Identity, Manifest
 from upkeep.backups.reporting import describe_count

@@ -2,17 +2,21 @@
 
 from collections.abc import Iterator
 
-from django.core.management.base import CommandError
 from django.db import connections
 from django.db.utils import NotSupportedError
 
+from common.database.version_check import (
+    WrongVersion,
+    accept_unmigrated,
+    list_applied_migrations,
+    list_known_migrations,
+)
 from upkeep import lost_data
 from upkeep.doctor.database_role import check_role
 from upkeep.doctor.findings import Finding, compare_clock
 from upkeep.doctor.hosts import check_postgresql
 from upkeep.doctor.waiting_work import check_waiting_work
 from upkeep.program import PROGRAM
-from upkeep.unmigrated import find_unapplied_migrations
 
 UNVERIFIED_SSL_MODES = {"allow", "prefer", "require", "verify-ca"}  # these skip the hostname check
 
@@ -21,8 +25,9 @@ def check_database(using: str) -> Iterator[Finding]:
     component, connection = f"{using} database", connections[using]
     try:
         try:
-            connection.ensure_connection()
-        except CommandError as error:  # a newer version has migrated it: see newer_databases.py
+            with accept_unmigrated():
+                connection.ensure_connection()
+        except WrongVersion as error:
             text, _, remedy = str(error).partition(": ")
             yield Finding(component, text, remedy)
             return
@@ -39,7 +44,7 @@ def check_database(using: str) -> Iterator[Finding]:
         if using == "default" and lost_data.is_lost():
             yield Finding(component, lost_data.PROBLEM, lost_data.format_remedy())
             return
-        if plan := find_unapplied_migrations(using):
+        if plan := sorted(list_known_migrations() - list_applied_migrations(connection)):
             names = ", ".join(plan[:3])
             text = f"{len(plan)} unapplied migrations: {names}" + (" …" if len(plan) > 3 else "")
             yield Finding(component, text, f"{PROGRAM} migrate_databases")

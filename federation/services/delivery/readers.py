@@ -22,9 +22,7 @@ def split(heads: Sequence[Delivery], shared_entries: Mapping[int, SharedEntry]) 
     for row in heads:
         entry = shared_entries.get(row.id)
         is_candidate = entry and entry.is_restricted and not row.actor_uri
-        if row.is_split:
-            row.delete()
-        elif entry and is_candidate and (inboxes := _list_own_inboxes(entry, row.inbox)):
+        if entry and is_candidate and (inboxes := _list_own_inboxes(entry, row.inbox)):
             _queue_copies(row, inboxes)
         else:
             remaining_rows.append(row)
@@ -63,5 +61,4 @@ def _queue_copies(row: Delivery, inboxes: Mapping[str, str]) -> None:
     copies = [Delivery(inbox=inbox, actor_uri=uri, **columns) for uri, inbox in inboxes.items()]
     with atomic("federation"):
         row.delete()
-        remainder = Delivery(inbox=row.inbox, is_split=True, **columns)
-        queueing.queue([*copies, remainder], even_if_dead=True)
+        queueing.queue(copies, even_if_dead=True)

@@ -7,7 +7,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils.module_loading import import_string
 
 from common.command_options import MAX_PORT, has_port
-from common.database.newer_databases import check_databases
+from common.database.version_check import check_databases
 from common.observability import monitor
 from common.postgresql import deadlines
 from common.site.members_only import check_mark_at_start

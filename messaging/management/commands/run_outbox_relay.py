@@ -3,7 +3,7 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import BaseCommand
 
-from common.database.newer_databases import check_databases
+from common.database.version_check import check_databases
 from common.observability import monitor
 from common.postgresql import deadlines
 from messaging import loop_health, relay

@@ -6,7 +6,7 @@ from django.core.management.base import BaseCommand, CommandError
 from rich.console import Console
 from rich.progress import BarColumn, Progress, TextColumn, TimeElapsedColumn
 
-from common.database.newer_databases import check_databases
+from common.database.version_check import check_databases
 from grpc_services.clients.tweets import Tweet
 from messaging.pairing.rules import Mismatch
 from search.backends.sqlite import SqliteIndex

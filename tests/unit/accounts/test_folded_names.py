@@ -8,7 +8,6 @@ from selectolax.lexbor import LexborHTMLParser
 
 from accounts import services
 from accounts.models import User
-from accounts.services import folded_names
 from tests.support.factories import UserFactory
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
 
@@ -74,17 +73,6 @@ def test_a_text_without_letters_finds_nobody(find):
     add(*NAMES)
 
     assert find("\u0301") == []
-
-
-def test_the_relay_folds_the_names_of_an_earlier_version(find, monkeypatch):
-    monkeypatch.setattr(folded_names, "BATCH_SIZE", 2)
-    for user, name in zip(add("A", "B", "C"), NAMES, strict=False):
-        User.objects.filter(id=user.id).update(display_name=name)  # as 0.6.0 does
-    assert find("jose nunez") == []
-
-    assert folded_names.fold_names() is False
-
-    assert [*find("ozgur celik"), *find("jose nunez"), *find("jurgen muller")] == list(NAMES[:3])
 
 
 def test_the_page_of_members_sorts_by_the_names_that_it_shows(

@@ -72,7 +72,7 @@ LEFT_OUT = {
     "follows from exported rows": [
         *("accounts.TweetCount", "accounts.Restriction", "tweets.Gap", "tweets.TweetTag"),
         *("tweets.TweetMedia", "tweets.OpenPoll", "tweets.SensitiveMark", "tweets.ChatTweet"),
-        *("tweets.AddressedDraft", "tweets.DraftMedia", "media.LinkPreview", "media.LinkUse"),
+        *("tweets.DraftMedia", "media.LinkPreview", "media.LinkUse"),
         "tweets.DraftReference",
         *("notifications.Group", "notifications.Notification", "notifications.Request"),
     ],

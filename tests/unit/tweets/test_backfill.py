@@ -1,7 +1,5 @@
 """Tweets of earlier versions get the hashtags, mentions and threads that these did not store."""
 
-from datetime import timedelta
-
 import pytest
 from django.utils import timezone
 from rest_framework.test import APIClient
@@ -18,10 +16,9 @@ pytestmark = pytest.mark.embedded
 
 @pytest.fixture(autouse=True)
 def _one_page_a_call(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Pages of two tweets, which are visible at once."""
+    """Pages of two tweets."""
     monkeypatch.setattr(backfill, "PAGE_SIZE", 2)
     monkeypatch.setattr(backfill, "STEP_SECONDS", 0)
-    monkeypatch.setattr(backfill, "COMMIT_DELAY", timedelta(0))
 
 
 def tags() -> dict[str, int]:
@@ -82,15 +79,3 @@ def test_the_newest_tweets_come_first_and_a_killed_process_loses_one_page(
 
 def _be_killed(_: object) -> None:
     raise KeyboardInterrupt
-
-
-def test_tweets_of_old_processes_are_completed_for_a_day(alice: User) -> None:
-    complete_old_tweets()
-    write(alice, "#during the upgrade")
-    complete_old_tweets()
-    assert list(tags()) == ["during"]
-
-    Completion.objects.update(started_at=timezone.now() - backfill.UPGRADE_WINDOW)
-    write(alice, "#after it")
-    complete_old_tweets()
-    assert list(tags()) == ["during"]

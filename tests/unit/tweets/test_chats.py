@@ -1,7 +1,6 @@
 """Chats: tweets for the mentioned only, grouped by who takes part."""
 
 from collections.abc import Sequence
-from datetime import timedelta
 from functools import partial
 from itertools import batched
 from typing import Any
@@ -20,8 +19,8 @@ from tests.support.features.drafts import make_due, save, schedule
 from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
 from tests.support.races import run_concurrently
-from tweets.models import AddressedDraft, ChatMember, ChatMute, ChatTweet, Completion, Draft, Tweet
-from tweets.services import backfill, complete_old_tweets, file_in_chats
+from tweets.models import ChatMember, ChatMute, ChatTweet, Completion, Draft, Tweet
+from tweets.services import complete_old_tweets, file_in_chats
 from tweets.services.scheduling import post_due_drafts
 
 PATH = "/users/me/conversations"
@@ -157,7 +156,7 @@ def test_mutes_and_drafts_of_messages_are_exported_and_deleted_with_the_account(
 
     assert muted["users"] == draft["recipients"] == [{"id": str(bob.id), "username": "bob"}]
     assert profile["messages_from"] == "following"
-    assert [model.objects.count() for model in (ChatMute, AddressedDraft, Draft)] == [0, 0, 0]
+    assert [model.objects.count() for model in (ChatMute, Draft)] == [0, 0]
 
 
 def test_my_messages_stay_when_the_other_leaves(people: People, drain: Drain) -> None:
@@ -281,12 +280,8 @@ def test_the_queries_do_not_grow_with_chats_or_messages(
 
 
 @pytest.mark.parametrize("by", ["worker", "relay"])
-def test_tweets_of_earlier_versions_are_filed(
-    people: People, by: str, drain: Drain, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(backfill, "COMMIT_DELAY", timedelta(0))
-    now = timezone.now()
-    Completion.objects.create(version=1, started_at=now, claimed_until=now, first_id=0, next_id=0)
+def test_tweets_of_earlier_versions_are_filed(people: People, by: str, drain: Drain) -> None:
+    Completion.objects.create(version=1, claimed_until=timezone.now(), first_id=0)
     alice, bob, _ = people
     answer = bob.reply(say(alice, "@bob hello"))
     ChatMember.objects.all().delete()

@@ -170,7 +170,7 @@ def test_a_second_pass_corrects_later_drift_and_is_the_last(
     recount_tweets()
     assert num_tweets(alice) == 1
 
-    Recount.objects.update(due_at=F("due_at") - recounting.UPGRADE_WINDOW)
+    Recount.objects.update(due_at=F("due_at") - recounting.SECOND_PASS_DELAY)
     for _ in range(2):
         recount_tweets()
     assert (num_tweets(alice), num_tweets(bob), Recount.objects.count()) == (0, 0, 0)

@@ -2,7 +2,7 @@
 
 A visibility that the author chose is used as it is. Otherwise each save narrows the draft's
 `widest` to the default of that moment, and posting narrows it once more. A private `widest` is also
-stored as `visibility`, so that the draft stays private after a rollback to data format 3.
+stored as `visibility`, which is where the API shows it for a scheduled tweet.
 """
 
 from django.utils.translation import gettext as _

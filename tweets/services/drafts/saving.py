@@ -17,7 +17,7 @@ from hydration.shapes import Json
 from hydration.visibility import People
 from messaging.events import DraftFailureCleared
 from messaging.outbox import publish
-from tweets.models import AddressedDraft, Draft, DraftMedia, TweetMedia
+from tweets.models import Draft, DraftMedia, TweetMedia
 from tweets.rules import addressing
 from tweets.rules.policies import misplaced_reply_policy
 from tweets.selectors.drafts import get_own_draft
@@ -172,7 +172,6 @@ def remove_drafts_of(user_id: int) -> bool:
         return False
     with atomic("tweets"):
         DraftMedia.objects.filter(draft_id__in=drafts.values("id")).delete()
-        AddressedDraft.objects.filter(draft__in=drafts).delete()
         references.forget(drafts.values_list("id", flat=True))
         drafts.delete()
     return True
@@ -245,10 +244,6 @@ def _store(draft: Draft, *, is_new: bool) -> None:
     draft.updated_at, draft.due_at = timezone.now(), draft.scheduled_at
     draft.position = _find_position(draft, draft.scheduled_at) if draft.scheduled_at else new_id()
     draft.save(force_insert=is_new)
-    if draft.recipient_ids:
-        AddressedDraft.objects.get_or_create(draft_id=draft.id)
-    elif not is_new:
-        AddressedDraft.objects.filter(draft_id=draft.id).delete()
     _hold_media(draft)
     references.record(draft)
 
@@ -294,8 +289,6 @@ def _remove(draft: Draft) -> None:
     num_deleted, _counts = draft.if_unchanged().delete()
     if not num_deleted:
         raise _conflict_error()
-    if draft.recipient_ids:
-        AddressedDraft.objects.filter(draft_id=draft.id).delete()
     if draft.media_ids:
         DraftMedia.objects.filter(draft_id=draft.id).delete()
     references.forget([draft.id])

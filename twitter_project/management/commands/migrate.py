@@ -1,38 +1,25 @@
-import time
 from contextlib import suppress
 from typing import Any
 
-from django.core.management.base import CommandError
 from django.core.management.commands import migrate
-from django.db import DatabaseError, OperationalError
+from django.db import DatabaseError
 
+from common.database.version_check import accept_unmigrated
 from upkeep.pairing import assign_site_id
-
-_PAUSE_SECONDS = 2.0  # lets the requests that waited behind the migration finish
-_MAX_ATTEMPTS = 300
-_LOCK_NOT_AVAILABLE, _DEADLOCK = "55P03", "40P01"  # PostgreSQL's codes
-_BUSY_MESSAGE = "another transaction holds a lock that the migration needs"
+from upkeep.running_site import refuse_upgrade_while_running
 
 
 class Command(migrate.Command):
-    """Retries a migration that did not get a table's lock (`common/postgresql/schema.py`)."""
+    """Refuses to run beside the site, and gives a new site its id."""
 
     def handle(self, *args: Any, **options: Any) -> None:
-        for _ in range(_MAX_ATTEMPTS):
-            try:
-                super().handle(*args, **options)
-            except OperationalError as error:
-                if getattr(error.__cause__, "pgcode", "") not in (_LOCK_NOT_AVAILABLE, _DEADLOCK):
-                    raise
-            else:
-                if not (options["check_unapplied"] or options["plan"]):
-                    _assign_site_id()
-                return
-            self.stderr.write(f"{_BUSY_MESSAGE}: trying again in {_PAUSE_SECONDS:g} s")
-            time.sleep(_PAUSE_SECONDS)
-        raise CommandError(
-            f"{_BUSY_MESSAGE}: find it in pg_stat_activity and end it, then migrate again"
-        )
+        is_dry_run = options["check_unapplied"] or options["plan"]
+        with accept_unmigrated():
+            if not is_dry_run:
+                refuse_upgrade_while_running(options["database"])
+            super().handle(*args, **options)
+            if not is_dry_run:
+                _assign_site_id()
 
 
 def _assign_site_id() -> None:

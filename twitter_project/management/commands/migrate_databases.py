@@ -5,11 +5,13 @@ from django.core.management import call_command
 from django.core.management.base import BaseCommand
 from django.db import connections
 
+from upkeep.running_site import refuse_upgrade_while_running
+
 
 class Command(BaseCommand):
     help = (
         "Migrates every configured database: the one that all services share, or each service's "
-        "own. Run it once, before new code starts."
+        "own. Stop all processes of the site first."
     )
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
@@ -20,6 +22,9 @@ class Command(BaseCommand):
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
+        if not options["check"]:
+            for using in connections:  # a refusal must leave all databases as they are
+                refuse_upgrade_while_running(using)
         for using in connections:
             call_command(
                 "migrate",

@@ -7,6 +7,7 @@ from django.contrib.staticfiles.management.commands.runserver import Command as 
 from django.core.management.base import CommandError
 
 from common.command_options import MAX_PORT, has_port
+from common.database.version_check import WrongVersion
 from twitter_project.management.commands.serve import prepare, require_free_port
 from twitter_project.server import asgi_server
 from twitter_project.server.asgi_handler import Handler
@@ -52,7 +53,7 @@ class Command(Runserver):
         host, port = self.addr, self.port  # type: ignore[attr-defined]  # set by Django's handle()
         try:
             prepare(host, port, migrate=settings.EMBEDDED_DATABASE, seed=None)
-        except CommandError as error:
+        except (CommandError, WrongVersion) as error:
             self.stderr.write(f"CommandError: {error}")
             os._exit(1)  # as Django does, because an exception would end only this thread
         super().inner_run(*args, **options)

@@ -17,7 +17,7 @@ from accounts.models import User
 from common import command_options as types
 from common import lifecycle, systemd
 from common.addresses import is_loopback
-from common.database.newer_databases import check_databases
+from common.database.version_check import check_databases, require_migrations
 from common.errors import OUTAGES
 from common.observability import monitor
 from common.site.members_only import check_mark_at_start
@@ -154,7 +154,7 @@ def format_greeting(url: str, *, with_demo: bool) -> str:
 def _lacks_superuser() -> bool:
     try:
         return not User.objects.filter(is_staff=True, is_superuser=True).exists()
-    except Error:  # a server also starts while its database is down or not yet migrated
+    except Error:  # a server also starts while its database is down
         return False
 
 
@@ -169,13 +169,15 @@ def prepare(host: str, port: int | str, *, migrate: bool, seed: bool | None) -> 
     data_lock.lock_shared()
     if settings.EMBEDDED_DATABASE:
         embedded_database.claim(url)
-    check_databases()
     if migrate:
         lost_data.refuse_if_lost()
         call_command("migrate_databases", verbosity=0)
     else:
         with suppress(*OUTAGES):  # such a server also starts while its database is down
             lost_data.refuse_if_lost()
+    connections.close_all()
+    require_migrations()
+    check_databases()
     import_string(settings.FEDERATION_START_CHECK)()
     check_mark_at_start()
     if _should_seed(seed):

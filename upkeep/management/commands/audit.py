@@ -7,6 +7,7 @@ from django.db import ProgrammingError
 from rich.progress import Progress, TaskID
 
 from common.command_options import seconds
+from common.database.version_check import WrongVersion
 from common.errors import OUTAGES, Unavailable, one_line
 from messaging.pairing.rules import Mismatch
 from upkeep import data_lock, pairing
@@ -14,7 +15,6 @@ from upkeep.auditing import runner
 from upkeep.auditing.checks import Check
 from upkeep.auditing.losses import MAX_PERCENT, MassDeletion
 from upkeep.progress_bars import progress
-from upkeep.unmigrated import UNMIGRATED_MESSAGE, is_unmigrated
 
 EXIT_DAMAGED = 1
 EXIT_UNCERTAIN = 2
@@ -82,11 +82,12 @@ class Command(BaseCommand):
             raise CommandError(
                 f"{deletion}, so it has stopped. {_MASS_DELETION_REMEDY}", returncode=EXIT_DAMAGED
             ) from None
+        except WrongVersion as error:
+            raise CommandError(str(error), returncode=EXIT_UNCERTAIN) from None
         except (Unavailable, *OUTAGES, ProgrammingError) as error:
             is_outage = not isinstance(error, ProgrammingError)
             cause = "a server is down" if is_outage else "the database refuses a query"
-            text = UNMIGRATED_MESSAGE if is_unmigrated() else f"{cause}: {one_line(error)}"
-            raise CommandError(text, returncode=EXIT_UNCERTAIN) from None
+            raise CommandError(f"{cause}: {one_line(error)}", returncode=EXIT_UNCERTAIN) from None
         self._conclude(repair=options["repair"])
 
     def _check(self, check: Check, options: dict[str, Any], bars: Progress, task: TaskID) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from django.db import IntegrityError, connection
+from django.db import IntegrityError
 
 from accounts import services as accounts
 from accounts.models import Block, User
@@ -17,7 +17,7 @@ from tests.support.features.timelines import Person
 from tests.support.features.tweets import tick
 from tests.support.features.uploads import loads, make_image
 from tests.support.fixture_types import Drain
-from tweets.models import AddressedDraft, Draft, Tweet, TweetVersion
+from tweets.models import Draft, Tweet, TweetVersion
 from tweets.services.scheduling import post_due_drafts
 
 People = list[Person]
@@ -342,19 +342,10 @@ def test_a_row_with_recipients_takes_no_mentions(people: People) -> None:
         row.update(mentions='[{"user_id":"1"}]')
 
 
-def test_a_draft_with_recipients_is_deleted_only_by_code_that_knows_them(people: People) -> None:
+def test_a_draft_with_recipients_is_posted_to_them_alone(people: People) -> None:
     alice, bob, _ = people
-    posted, deleted, emptied, kept = (
-        f"{DRAFTS}/{save(alice.client, '@carol', recipient_ids=ids_of(bob))['id']}"
-        for _ in range(4)
-    )
+    draft = save(alice.client, "@carol", recipient_ids=ids_of(bob))
 
-    [tweet] = alice.client.post(f"{posted}/publish").json()["tweets"]
-    alice.client.delete(deleted)
-    alice.client.patch(emptied, {"recipient_ids": []})
+    [tweet] = alice.client.post(f"{DRAFTS}/{draft['id']}/publish").json()["tweets"]
 
     assert readers(tweet["id"], people) == ["alice", "bob"]
-    assert f"{DRAFTS}/{AddressedDraft.objects.get().draft_id}" == kept
-    with pytest.raises(IntegrityError), atomic("tweets"):  # noqa: PT012 the check is deferred
-        Draft.objects.all().delete()
-        connection.check_constraints()
