@@ -56,8 +56,6 @@ x-app: &app
     MONITOR_LISTEN: 0.0.0.0:9100 # for a Prometheus in this network; the port is not published
     ADMIN_PATH:
     MAX_FOLLOWING:
-    PRIVACY:
-    SECOND_FACTOR:
     PASSWORD_LOGIN:
     OIDC_ISSUER:
     OIDC_CLIENT_ID:

@@ -138,13 +138,6 @@ class Unavailable(ServiceError):
         return error
 
 
-class TurnedOff(Unavailable):
-    """The operator has turned a feature off, so a retry fails until they turn it on.
-
-    Clients get the released status and code of `Unavailable`, and always see the message.
-    """
-
-
 # Errors of the drivers while a server is down, or refuses writes because it is full or a replica.
 # Deadlocks are included, because the statement can be retried.
 OUTAGES = (

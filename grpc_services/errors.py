@@ -27,10 +27,8 @@ _STATUS: dict[type[errors.ServiceError], grpc.StatusCode] = {
     errors.Conflict: grpc.StatusCode.ALREADY_EXISTS,
     errors.TooMany: grpc.StatusCode.RESOURCE_EXHAUSTED,
     errors.Unavailable: grpc.StatusCode.UNAVAILABLE,
-    errors.TurnedOff: grpc.StatusCode.UNAVAILABLE,
 }
-# `TurnedOff` shares its status and its code with `Unavailable`, so a flag in the trailer marks it.
-_ERRORS = {status: error for error, status in _STATUS.items() if error is not errors.TurnedOff}
+_ERRORS = {status: error for error, status in _STATUS.items()}
 _BY_CODE = {error.code: error for error in _ERRORS.values()}
 
 _TRAILER = "error-bin"
@@ -70,7 +68,7 @@ def raise_translated(error: grpc.RpcError, service: str) -> NoReturn:
     """Raises the error of `common.errors` that the server raised."""
     status, details = error.code(), error.details()
     service_error = _decode(error.trailing_metadata() or (), details or status.name)
-    if status in DOWN_CODES and not isinstance(service_error, errors.TurnedOff):
+    if status in DOWN_CODES:
         raise errors.Unavailable.of_backend(f"{service} is down") from error
     if service_error:
         raise service_error from error
@@ -98,8 +96,6 @@ def _encode(error: errors.ServiceError) -> bytes:
     payload: dict[str, object] = {"code": error.code, "fields": error.fields}
     if isinstance(error, errors.TooMany):
         payload["retry_after"] = error.retry_after
-    if isinstance(error, errors.TurnedOff):
-        payload["is_turned_off"] = True
     return orjson.dumps(payload)
 
 
@@ -108,8 +104,6 @@ def _decode(trailers: Iterable[Any], message: str) -> errors.ServiceError | None
     for key, value in trailers:
         if key == _TRAILER:
             payload = orjson.loads(value)
-            if payload.get("is_turned_off"):
-                return errors.TurnedOff(message, fields=payload["fields"])
             if error_class := _BY_CODE.get(payload.pop("code")):
                 return error_class(message, **payload)
     return None

@@ -25,7 +25,6 @@ from accounts.services.users import delete_user, update_profile
 from accounts.usernames import placeholder_email
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import no_such
-from common.privacy import require_privacy_enabled
 from grpc_services import permissions
 from grpc_services.clients.remote_people import RemoteProfile, make_placeholder
 from hydration.invalidate import Change, drop_after_commit
@@ -86,7 +85,6 @@ def set_relation(kind: str, *, user_id: int, target_id: int, is_undone: bool) ->
     elif kind == "follower":
         with_new_id(lambda id: _accept_follower(id, user_id, follower_id=target_id), model=Follow)
     elif kind == "block":
-        require_privacy_enabled()
         with_new_id(lambda id: _block(id, user_id, target_id), model=Block)
     else:
         follow(follower_id=user_id, following_id=target_id)

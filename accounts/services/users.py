@@ -33,7 +33,6 @@ from common.database.transactions import alias, atomic, on_commit
 from common.errors import Invalid, NotFound
 from common.http.revocation import user_member
 from common.ids import new_id
-from common.privacy import require_privacy_enabled
 from grpc_services.domain.constants import POLICY_CHOICES
 from hydration.invalidate import Change, drop_after_commit, withhold_user
 from messaging import outbox, wakeup
@@ -77,7 +76,6 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
             columns["folded_name"] = fold_name(columns["display_name"])
         if "locked" in changed_names:
             if changes["locked"]:
-                require_privacy_enabled()
                 # The cached `locked` flag decides who may see the user's next tweet, so it must not
                 # be stale.
                 withhold_user(user_id)

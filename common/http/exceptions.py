@@ -27,7 +27,6 @@ STATUS: dict[type[errors.ServiceError], int] = {
     errors.Conflict: 409,
     errors.TooMany: 429,
     errors.Unavailable: 503,
-    errors.TurnedOff: 503,
 }
 
 RETRY_AFTER_SECONDS = 1

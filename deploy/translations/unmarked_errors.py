@@ -35,7 +35,7 @@ _UNTRANSLATED_PATHS = (
 
 _ERRORS = {
     *(error.__name__ for error in ServiceError.__subclasses__()),
-    *("TurnedOff", "ValidationError", "of_field"),
+    *("ValidationError", "of_field"),
     *("Unreadable", "Refused", "Busy", "Interrupted"),  # errors about a member's file
 }
 _NOUN_POSITIONS = {"no_such": 0, "require_id": 1}

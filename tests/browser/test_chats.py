@@ -289,18 +289,3 @@ def test_a_muted_chat_shows_new_messages_without_moving_what_one_reads(
     assert first.bounding_box() == pytest.approx(place, abs=1)
     page.get_by_role("button", name="New messages").tap()
     expect(said(page).last).to_be_in_viewport()
-
-
-def test_a_message_is_not_retried_if_the_operator_has_turned_messages_off(
-    open_browser: OpenBrowser,
-) -> None:
-    alice, bob = open_browser().register(), open_browser().register()
-    headers = {"X-Reason": "The operator has turned this off", "X-Turned-Off": "yes"}
-    alice.page.goto(url_of(bob))
-    intercept(alice.page, SEND, lambda route: route.fulfill(status=503, headers=headers))
-
-    say(alice.page, "Tea?")
-
-    expect(alice.page.get_by_text(headers["X-Reason"])).to_be_visible()
-    expect(alice.page.get_by_text("Trying again")).to_have_count(0)
-    allow(alice, "503")

@@ -23,5 +23,14 @@ DELIBERATE_BREAKS: dict[str, dict[str, str]] = {
     "http": {},
     "mastodon": {},
     "commands": {},
-    "variables": {},
+    "variables": {
+        **dict.fromkeys(
+            ["settings > PRIVACY: is gone", "settings > SECOND_FACTOR: is gone"],
+            "Remove `PRIVACY` and `SECOND_FACTOR` from your settings.",
+        ),
+        **dict.fromkeys(
+            ["settings > FEED_PULL_FOLLOWERS: is gone", "settings > FEED_REDIS_URLS: is gone"],
+            "Remove `FEED_PULL_FOLLOWERS` and `FEED_REDIS_URLS` from your settings.",
+        ),
+    },
 }

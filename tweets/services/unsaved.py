@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from common import privacy
 from common.ids import EPOCH, created_at
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from grpc_services.clients import media
@@ -105,8 +104,6 @@ def fill_dependent_fields(
         visibility = default_visibility(user_id, parent=parent, author=author)
     if widest != PUBLIC:
         visibility = narrowest(visibility, widest)
-    if visibility != PUBLIC:
-        privacy.require_privacy_enabled()
     if parent:
         policies.check_reply(parent, user_id=user_id, visibility=visibility)
     tweet = _with_default_policies(tweet, options, author, visibility)

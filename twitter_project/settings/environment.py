@@ -1,7 +1,5 @@
 """The reader of environment variables, and the settings that several of these files need."""
 
-import warnings
-
 from django.core.exceptions import ImproperlyConfigured
 from environs import Env
 
@@ -41,12 +39,6 @@ SERVICES += [
 TLS_CA_FILE: str | None = env.str("TLS_CA_FILE", "") or None
 if TLS_CA_FILE:
     tls.check_authority("TLS_CA_FILE", TLS_CA_FILE)
-
-
-def ignore(name: str, remedy: str) -> None:
-    """Warns if an obsolete variable of an earlier version is set."""
-    if env.str(name, ""):
-        warnings.warn(f"{name} has no effect: {remedy}", stacklevel=2)
 
 
 def read_seconds(name: str, default: float) -> float:

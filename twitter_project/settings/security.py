@@ -17,11 +17,6 @@ REQUIRE_CONFIRMED_EMAIL: bool = env.bool("REQUIRE_CONFIRMED_EMAIL", False)  # be
 # Lets third-party apps ask for a user's password instead of opening the consent page.
 OAUTH_PASSWORD_GRANT: bool = env.bool("OAUTH_PASSWORD_GRANT", False)
 
-# False refuses blocks, locked accounts and restricted tweets: see common/privacy.py.
-PRIVACY: bool = env.bool("PRIVACY", True)
-# False refuses new second factors. Existing factors are still required.
-SECOND_FACTOR: bool = env.bool("SECOND_FACTOR", True)
-
 # A session ends after this many days without a visit. Never lower the maximum: it is also how long
 # a log-out is remembered.
 MAX_SESSION_DAYS = 180

@@ -1,4 +1,4 @@
-"""Checks that users can add second factors, and that the stored passkeys fit `SITE_URL`."""
+"""Checks that the stored passkeys fit `SITE_URL`."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -15,10 +15,6 @@ _COMPONENT = "second factor"
 
 
 def check_factors() -> Iterator[Finding]:
-    if not settings.SECOND_FACTOR:
-        text = "SECOND_FACTOR is off, so nobody can add an authenticator app or a passkey"
-        remedy = "remove SECOND_FACTOR"
-        yield Finding(_COMPONENT, text, remedy, is_warning=True)
     with suppress(Error):  # the check of the database reports it
         yield from _check_passkeys()
 

@@ -13,7 +13,6 @@ from common.errors import (
     NotFound,
     ServiceError,
     TooMany,
-    TurnedOff,
     Unauthenticated,
     Unavailable,
 )
@@ -66,8 +65,6 @@ def render_error(request: Request, error: ServiceError) -> HttpResponse:
             response["X-Field"] = base_name(next(iter(error.fields)))
         if isinstance(error, TooMany):
             response["Retry-After"] = error.retry_after
-        if isinstance(error, TurnedOff):  # a script must not take this 503 for an outage
-            response["X-Turned-Off"] = "yes"
         return response
     heading, text = _ERROR_TEXTS.get(type(error), (_("That did not work"), first_message(error)))
     can_retry = request.form_path and request.method == "POST" and status in RETRYABLE_STATUSES

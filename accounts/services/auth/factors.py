@@ -7,7 +7,6 @@ from datetime import datetime
 from typing import Any, NamedTuple
 from urllib.parse import quote
 
-from django.conf import settings
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django_otp.plugins.otp_totp.models import TOTPDevice
@@ -29,7 +28,7 @@ from accounts.services.interventions import record_intervention
 from accounts.services.mailing import warn_owner
 from accounts.services.roles import require_other_administrator
 from common.database.transactions import atomic, lock, with_new_id
-from common.errors import Conflict, Invalid, TurnedOff, no_such
+from common.errors import Conflict, Invalid, no_such
 from common.limits.counts import MAX_PASSKEYS
 
 _DEVICE_NAME = "authenticator"
@@ -202,8 +201,6 @@ def _changing(current: CurrentSession) -> Iterator[User]:
 
 @contextmanager
 def _adding(current: CurrentSession) -> Iterator[User]:
-    if not settings.SECOND_FACTOR:
-        raise TurnedOff(_("the site's operator has turned off adding second factors"))
     with _changing(current) as user:
         permissions.add_factor.check(
             has_factor=selectors.has_factor(user),

@@ -8,7 +8,6 @@ from accounts.models import Block, ListMember, Mute, Note
 from accounts.services.relations.follows import end_follow, end_request
 from accounts.services.relations.pairs import locked_pair
 from common.database.transactions import atomic, with_new_id
-from common.privacy import require_privacy_enabled
 from messaging import outbox, periodic
 from messaging.events import UserBlocked, UserMuted, UserUnblocked, UserUnmuted
 
@@ -18,7 +17,6 @@ _BATCH_SIZE = 500
 
 def block(*, user_id: int, target_id: int) -> None:
     """Blocks the target, and ends the follows, requests and list memberships between the two."""
-    require_privacy_enabled()
 
     def write(id: int) -> None:
         with locked_pair(user_id, target_id, is_protective=True, revokes_access=True) as pair:

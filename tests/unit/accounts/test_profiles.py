@@ -5,7 +5,6 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from pytest_django import Settings
 from rest_framework.test import APIClient
 
 from accounts import services
@@ -147,15 +146,6 @@ def test_an_error_in_a_field_names_its_part(sign_in: SignIn, alice: User) -> Non
     body = {"fields": [PRONOUNS, {"name": "", "value": "code"}]}
     error = sign_in(alice).patch("/users/me", body).json()["error"]
     assert error["fields"] == {"fields": ["1: name: must not be empty"]}
-
-
-def test_with_privacy_off_nobody_can_lock_the_account(
-    sign_in: SignIn, alice: User, settings: Settings
-) -> None:
-    settings.PRIVACY = False
-    client = sign_in(alice)
-    assert_refused(client.patch("/users/me", {"locked": True}), 503)
-    assert client.patch("/users/me", {"locked": False, "bot": True}).status_code == 200
 
 
 def test_an_edit_publishes_an_event(sign_in: SignIn, alice: User) -> None:

@@ -113,11 +113,3 @@ def test_the_scheme_of_a_mail_server_says_how_it_encrypts(
     assert (options["host"], options["port"]) == ("one", port)
     assert (options["username"], options["password"]) == ("me@one", "b/c")
     assert (options["use_tls"], options["use_ssl"]) == (has_starttls, has_tls)
-
-
-def test_a_variable_of_an_earlier_version_is_ignored_with_a_warning() -> None:
-    with pytest.warns(UserWarning, match="FEED_REDIS_URLS has no effect: .*REDIS_URL") as warned:
-        found = read_settings({"REDIS_URL": "redis://one:1", "FEED_REDIS_URLS": "redis://:xyzzy@b"})
-
-    assert (found["REDIS_NODES"], found["REDIS_IS_CLUSTER"]) == (["redis://one:1"], False)
-    assert "xyzzy" not in str(warned[0].message)

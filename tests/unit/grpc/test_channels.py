@@ -42,7 +42,7 @@ def answer_with(error: Exception, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.usefixtures("transport")
-@pytest.mark.parametrize("error", [*ERRORS, errors.TurnedOff])
+@pytest.mark.parametrize("error", ERRORS)
 def test_the_caller_raises_the_error_of_the_service(error, monkeypatch):
     answer_with(error("the reason", fields={"bio": ["is long"]}), monkeypatch)
     with pytest.raises(error) as raised:

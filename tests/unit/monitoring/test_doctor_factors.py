@@ -6,7 +6,6 @@ from pytest_django import Settings
 from accounts.models import Passkey, User
 from common.ids import new_id
 from upkeep.doctor.factors import check_factors
-from upkeep.doctor.runner import run_checks
 
 
 def add_passkey(user: User, host: str) -> None:
@@ -58,12 +57,3 @@ def test_it_counts_the_accounts_with_passkeys_of_the_former_host(
     [warning] = list_warnings()
 
     assert warning.startswith("the passkeys of 2 accounts work only at old.example")
-
-
-def test_it_warns_while_nobody_can_add_a_factor(db: None, settings: Settings) -> None:
-    settings.SECOND_FACTOR = False
-
-    finding = next(finding for finding in run_checks() if finding.component == "second factor")
-
-    assert finding.is_warning
-    assert finding.text.startswith("SECOND_FACTOR is off")

@@ -16,7 +16,6 @@ from django.db import IntegrityError
 from django.utils import timezone
 from django.utils.translation import gettext_noop
 
-from common import privacy
 from common.database.transactions import atomic, lock, violates_constraint
 from common.errors import Invalid, Unavailable
 from common.ids import EPOCH, first_id_at
@@ -25,7 +24,7 @@ from common.text.storable import storable
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import media
 from grpc_services.clients.imports import MAX_CONTENT_LENGTH, ImportedTweet, ImportResult
-from grpc_services.clients.tweets import MENTIONED, PUBLIC
+from grpc_services.clients.tweets import MENTIONED
 from grpc_services.domain import recipients
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetImported, TweetsAmended
@@ -61,8 +60,6 @@ _ClaimedMedia = Mapping[int, media.Attachment]
 
 def import_tweets(tweets: Sequence[ImportedTweet], *, user_id: int) -> ImportResult:
     """Writes the new tweets in one transaction. They must be ordered oldest first."""
-    if any(tweet.visibility != PUBLIC for tweet in tweets):
-        privacy.require_privacy_enabled()
     media_by_key = {tweet.key: _claim(tweet, user_id) for tweet in tweets if tweet.media_ids}
     restart_grace_periods(user_id=user_id, keep_imported=False)
     for spread in _SPREADS:

@@ -13,7 +13,6 @@ import orjson
 from django.db import IntegrityError
 from django.utils import timezone
 
-from common import privacy
 from common.chat_ids import chat_id_of
 from common.database.transactions import atomic, violates_constraint, with_new_id
 from common.errors import OUTAGES, no_such
@@ -28,7 +27,7 @@ from grpc_services.clients.contacts import get_contacts, has_block
 from grpc_services.clients.remote_tweets import KnownPost, RemotePost
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from grpc_services.domain import recipients
-from grpc_services.domain.constants import EVERYONE, FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
+from grpc_services.domain.constants import EVERYONE, FOLLOWERS, MENTIONED
 from grpc_services.permissions import act_for_remote
 from hydration.invalidate import Change, drop_after_commit
 from hydration.read import is_visible, load_people
@@ -149,8 +148,6 @@ def _find_mentioned(post: RemotePost) -> dict[int, str]:
     if author_id not in usernames:
         raise no_such("user")
     act_for_remote.check(is_remote=is_handle(usernames.pop(author_id)))
-    if post.visibility not in (PUBLIC, UNLISTED):
-        privacy.require_privacy_enabled()
     # Each user who is left out makes it another chat, in which the others may not have written.
     while post.visibility == MENTIONED and (
         unreachable_ids := addressing.find_unreachable(

@@ -93,8 +93,7 @@ async function post({ key, to, content, pictures: attachments, sensitive }) {
     const response = await fetch("/messages/send", { method: "POST", headers, body, signal: timeoutSignal() });
     const reason = readReason(response, gettext("That did not work."));
     const { id } = response.ok ? await response.json() : {};
-    const isTurnedOff = response.headers.has("X-Turned-Off");
-    return { status: response.status, id, reason, isTurnedOff, retryAfter: Number(response.headers.get("Retry-After")) };
+    return { status: response.status, id, reason, retryAfter: Number(response.headers.get("Retry-After")) };
   } catch {
     return { status: 0, retryAfter: 0 };
   }
@@ -112,8 +111,8 @@ async function attempt(message, failures) {
   const failedUpload = message.pictures.map(uploadOf).find(({ state }) => state !== "ready");
   if (failedUpload) return refuse(message, failedUpload.note);
   if (Date.now() - message.queuedAt > MAX_AGE_MS) return refuse(message, gettext("It has waited for over an hour."));
-  const { status, id, reason, isTurnedOff, retryAfter } = await post(message);
-  const isTemporary = !status || status === 429 || (status >= 500 && !isTurnedOff);
+  const { status, id, reason, retryAfter } = await post(message);
+  const isTemporary = !status || status === 429 || status >= 500;
   outbox.isSignedOut = status === SIGNED_OUT_STATUS;
   outbox.note = isTemporary ? describeRetry(status) : "";
   if (isTemporary || outbox.isSignedOut) {

@@ -5,7 +5,6 @@ from functools import wraps
 from typing import Any
 from urllib.parse import urlencode
 
-from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse, JsonResponse
 from django.shortcuts import redirect
@@ -52,7 +51,6 @@ def overview(request: Request) -> HttpResponse:
         factors=accounts.get_factors(),
         passkey_host=find_passkey_host(request),
         identity=get_identity(),
-        is_adding_off=not settings.SECOND_FACTOR,
     )
 
 

@@ -3,7 +3,6 @@
 from typing import Any
 
 import pytest
-from pytest_django import Settings
 
 from accounts import services
 from accounts.models import Block, Follow, FollowRequest, Note, User
@@ -183,11 +182,3 @@ def test_the_list_leaves_out_suspended_users(sign_in: SignIn, alice: User, bob: 
     block(alice, bob)
     services.suspend(user_id=bob.id)
     assert sign_in(alice).get("/users/me/blocks").json()["users"] == []
-
-
-def test_with_privacy_off_nobody_can_block(
-    sign_in: SignIn, alice: User, bob: User, settings: Settings
-) -> None:
-    settings.PRIVACY = False
-    assert_refused(sign_in(alice).post("/users/bob/block"), 503)
-    assert not Block.objects.exists()

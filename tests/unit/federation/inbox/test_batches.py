@@ -1,6 +1,7 @@
 """Posts that arrive together are stored by one call, and none of them affects another."""
 
 import pytest
+from django.db import OperationalError, connection
 
 from accounts import services as accounts
 from federation.models import Actor, Incoming
@@ -72,15 +73,16 @@ def test_a_refused_post_is_counted_and_the_other_is_stored(fediverse, dora, emil
     assert (feed(), results()) == (["yes"], {"applied": 1, "not_permitted": 1})
 
 
-def test_a_post_that_fails_its_batch_waits_alone(fediverse, dora, emil, feed, settings):
-    settings.PRIVACY = False  # restricted posts cannot be stored
+def test_a_post_that_fails_its_batch_waits_alone(fediverse, dora, emil, feed):
+    def fail_to_store_the_post(execute, sql, params, *rest):
+        if "tweets_tweet" in sql and "later" in str(params):
+            raise OperationalError("deadlock detected")
+        return execute(sql, params, *rest)
 
-    deliver_together(
-        fediverse, [(dora, dora.note("later", to=dora.followers)), (emil, emil.note("now"))]
-    )
+    with connection.execute_wrapper(fail_to_store_the_post):
+        deliver_together(fediverse, [(dora, dora.note("later")), (emil, emil.note("now"))])
     assert (feed(), Incoming.objects.get().num_failures) == (["now"], 0)
 
-    settings.PRIVACY = True
     fediverse.end_pauses()
     fediverse.run()
     assert feed() == ["later", "now"]

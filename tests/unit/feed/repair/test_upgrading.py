@@ -11,7 +11,6 @@ from messaging.events import PullEnded
 from messaging.outbox import publish
 from tests.support.features.timelines import Person, deliver, deliver_all, pending
 from tests.support.servers.serving import start
-from tests.support.settings import read_settings
 
 pytestmark = pytest.mark.django_db(transaction=True, databases="__all__")
 
@@ -68,8 +67,3 @@ def test_a_queued_end_of_pulling_is_acknowledged():
         publish(PullEnded(author_id=1, number=1, after_id=None, at=timezone.now()), service="feed")
     [message] = pending()
     deliver([message])
-
-
-def test_the_limit_of_followers_is_ignored_with_a_warning():
-    with pytest.warns(UserWarning, match="FEED_PULL_FOLLOWERS has no effect"):
-        read_settings({"FEED_PULL_FOLLOWERS": "5"})

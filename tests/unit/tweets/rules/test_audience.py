@@ -9,8 +9,6 @@ from accounts.models import User
 from common.redis.client import redis_client
 from deploy.local import claims
 from tests.support.features.tweets import write
-from tests.support.responses import assert_refused
-from tweets.models import Tweet
 
 
 @pytest.fixture
@@ -68,16 +66,3 @@ def test_whom_a_reply_answers_may_see_it(as_alice: APIClient, as_bob: APIClient,
         body = {"content": "hi", "visibility": name}
         reply = as_alice.post(f"/tweet/{tweet.id}/reply", body).json()["tweet"]
         assert as_bob.get(f"/tweet/{reply['id']}").status_code == 200
-
-
-def test_with_privacy_off_all_new_tweets_are_public(
-    as_alice: APIClient, as_bob: APIClient, locked: User, alice: User, settings: Any
-) -> None:
-    hidden = write(alice, visibility="followers")
-    settings.PRIVACY = False
-    for name in ("unlisted", "followers", "mentioned"):
-        assert_refused(as_alice.post("/tweet", {"content": "hi", "visibility": name}), 503)
-    assert_refused(as_alice.post(f"/tweet/{hidden.id}/reply", {"content": "hi"}), 503)
-    assert_refused(as_bob.post("/tweet", {"content": "hi"}), 503)
-    assert visibility(as_alice.post("/tweet", {"content": "hi"})) == "public"
-    assert Tweet.objects.count() == 2

@@ -127,14 +127,6 @@ def test_each_change_mails_the_owner(alice: User, app: Enrolment) -> None:
     assert "A log-in no longer asks for one" in deliver()[alice.email]
 
 
-def test_the_switch_stops_new_factors_but_not_the_checks(
-    app: Enrolment, settings: Settings
-) -> None:
-    settings.SECOND_FACTOR = False
-    assert_refused(app.client.post(KEY), 503)
-    assert_refused(log_in_with(""), 401, "code")
-
-
 def test_an_account_with_a_factor_is_not_unused(alice: User) -> None:
     assert is_unused(alice)
     enrol(alice)
