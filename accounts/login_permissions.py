@@ -106,7 +106,7 @@ def link_without_mail(*, is_email_verified: bool, can_mail_owner: bool) -> Decis
 
 
 @Rule
-def allow_app(*, token_epoch: int | None, epoch: int) -> Decision:
+def allow_app(*, token_epoch: int, epoch: int) -> Decision:
     """Allows a user to authorize an app only with an access token of the current epoch.
 
     A revoked access token keeps working for a few seconds, and must not create a grant in that

@@ -75,7 +75,7 @@ def serialize_tokens(tokens: TokenPair) -> dict[str, str]:
     return {"token": tokens.token, "refresh": tokens.refresh}
 
 
-def serialize_login(login: Login, *, current_family: str | None) -> Json:
+def serialize_login(login: Login, *, current_family: str) -> Json:
     return {
         "id": str(login.id),
         "device": login.device or None,

@@ -1,9 +1,9 @@
 """Access and refresh tokens, which only the accounts service can sign.
 
 Both carry the user, the session epoch and the family, an id that is shared by all tokens that
-descend from one log-in. Tokens from older versions lack a family, and get one when they are
-refreshed. `services.refresh_session` stores the `jti` of a used refresh token as spent. Its
-successor's `jti` is derived from it, so that the successor is the same however often it is issued.
+descend from one log-in. `services.refresh_session` stores the `jti` of a used refresh token as
+spent. Its successor's `jti` is derived from it, so that the successor is the same however often it
+is issued.
 """
 
 import hashlib
@@ -42,7 +42,7 @@ class RefreshClaims:
 
     @property
     def successor_jti(self) -> str:
-        return _derive("successor", self.jti)
+        return hashlib.sha256(f"successor {self.jti}".encode()).hexdigest()[:32]
 
 
 def issue(user: User, *, family: str | None = None, jti: str | None = None) -> TokenPair:
@@ -70,20 +70,15 @@ def read_refresh(text: str) -> RefreshClaims:
         raise invalid_token_error() from None
     user_id, epoch = parse_id(str(claims.get("user_id"))), claims.get("epoch")
     family = claims.get("family")
-    if user_id is None or not isinstance(epoch, int) or not isinstance(family, str | None):
+    if user_id is None or not isinstance(epoch, int) or not isinstance(family, str):
         raise invalid_token_error()
-    jti = str(claims["jti"])
     return RefreshClaims(
         user_id=user_id,
         epoch=epoch,
-        family=family or _derive("family", jti),
-        jti=jti,
+        family=family,
+        jti=str(claims["jti"]),
         expires_at=datetime.fromtimestamp(claims["exp"], tz=UTC) + _EXPIRY_MARGIN,
     )
-
-
-def _derive(purpose: str, jti: str) -> str:
-    return hashlib.sha256(f"{purpose} {jti}".encode()).hexdigest()[:32]
 
 
 def find_session(text: str) -> str | None:

@@ -32,7 +32,7 @@ ALREADY_CONFIRMED_MESSAGE = gettext_noop("was used before, and your address is c
 
 
 def change_email(
-    *, user_id: int, email: str, password: str | None, ip_address: str, family: str | None
+    *, user_id: int, email: str, password: str | None, ip_address: str, family: str
 ) -> User:
     """Starts a change of address by mailing a confirmation link to the new address.
 

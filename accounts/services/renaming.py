@@ -15,7 +15,6 @@ from accounts.services.auth.sessions import (
     Session,
     check_own_password,
     lock_session_owner,
-    start_session,
 )
 from accounts.services.mailing import warn_owner
 from accounts.services.user_updates import announce_update
@@ -46,8 +45,6 @@ def change_username(
                 "limit": MAX_FORMER_NAMES
             }
             raise Invalid.of_field("username", problem)
-        if current.family is None:  # an older version began the session
-            return start_session(user)
     return Session(user=user, tokens=tokens.issue(user, family=current.family))
 
 

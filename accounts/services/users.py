@@ -92,9 +92,7 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
     return user
 
 
-def delete_account(
-    *, user_id: int, password: str | None, ip_address: str, family: str | None
-) -> None:
+def delete_account(*, user_id: int, password: str | None, ip_address: str, family: str) -> None:
     """Deletes the account at its owner's request, after checking the password."""
     user = check_own_password(
         user_id=user_id, password=password, ip_address=ip_address, family=family, can_lock_out=True

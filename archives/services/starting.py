@@ -39,7 +39,7 @@ def start_export(
     user_id: int,
     username: str,
     password: str | None,
-    family: str | None,
+    family: str,
     ip_address: str,
     key: str | None,
 ) -> Job:

@@ -44,7 +44,7 @@ class Session(NamedTuple):
 
     viewer: Viewer
     epoch: int
-    family: str | None  # the session's id; None in tokens that older versions issued
+    family: str  # the session's id
     expires_at: int
 
     @property
@@ -96,8 +96,8 @@ def _verify(raw_token: bytes) -> Session:
         raise InvalidToken("the token is malformed") from None
     user_id = parse_id(str(token.get("user_id", "")))
     epoch, family = token.get("epoch"), token.get("family")
-    if user_id is None or not isinstance(epoch, int) or not isinstance(family, str | None):
-        raise InvalidToken("the token has no user id")
+    if user_id is None or not isinstance(epoch, int) or not isinstance(family, str):
+        raise InvalidToken("the token lacks its user or its session")
     viewer = Viewer(id=user_id, username=str(token.get("username", "")))
     return Session(viewer, epoch, family, token["exp"])
 

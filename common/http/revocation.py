@@ -92,12 +92,10 @@ class _Revocations:
         self._ended_families: frozenset[str] = frozenset()
         self._first_valid_expiry = 0
 
-    def is_revoked(
-        self, user_id: int, epoch: int, family: str | None = None, expires_at: int = 0
-    ) -> bool:
+    def is_revoked(self, user_id: int, epoch: int, family: str, expires_at: int = 0) -> bool:
         """Returns whether a token with these claims is revoked.
 
-        `family` is None for tokens of older versions. `expires_at` is 0 if it is unknown.
+        `expires_at` is 0 if it is unknown.
         """
         age = self._age()
         if age > REFRESH_SECONDS and self._lock.acquire(blocking=age > _MAX_STALE_SECONDS):

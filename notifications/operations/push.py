@@ -2,9 +2,6 @@
 
 from collections.abc import Sequence
 
-from django.utils.translation import gettext as _
-
-from common.errors import Conflict
 from grpc_services.clients.sessions import Session
 from grpc_services.domain.constants import PushPolicy
 from hydration.shapes import Json
@@ -66,8 +63,6 @@ def unsubscribe(caller: SignedIn) -> None:
 
 
 def _session_of(caller: SignedIn) -> Session:
-    if caller.epoch is None or caller.token_family is None:  # the token is from an older version
-        raise Conflict(_("this session is too old for push notifications: log in again"))
     return Session(caller.viewer_id, caller.epoch, caller.token_family)
 
 

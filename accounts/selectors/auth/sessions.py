@@ -45,15 +45,15 @@ def list_logins(user: User, *, cursor: int | None, limit: int) -> Page[Login]:
     return cut_page(list(logins[: limit + 1]), limit, key=lambda login: login.id)
 
 
-def find_login(user: User, family: str | None) -> Login | None:
+def find_login(user: User, family: str) -> Login | None:
     """Returns the row of a living session. A session that an older version began may have none."""
     # The query names only the family, so that the planner cannot walk all sessions of the user.
-    login = _select_unended().filter(family=family or "").first()
+    login = _select_unended().filter(family=family).first()
     is_living = login and (login.user_id, login.epoch) == (user.id, user.session_epoch)
     return login if is_living else None
 
 
-def is_confirmed(user: User, family: str | None) -> bool:
+def is_confirmed(user: User, family: str) -> bool:
     """Returns whether the session has a recent log-in, with a factor if the account has any."""
     login = find_login(user, family)
     if login is None:
@@ -62,7 +62,7 @@ def is_confirmed(user: User, family: str | None) -> bool:
     return is_recent(moment, CONFIRMATION_LIFETIME)
 
 
-def has_passed_first_step(user: User, family: str | None) -> bool:
+def has_passed_first_step(user: User, family: str) -> bool:
     """Returns whether the session has a recent log-in, with or without a factor."""
     login = find_login(user, family)
     return login is not None and is_recent(login.confirmed_at, CONFIRMATION_LIFETIME)

@@ -102,8 +102,6 @@ def confirm_session(
     current: CurrentSession, *, password: str, proof: Proof, ip_address: str, device: str
 ) -> None:
     """Repeats the log-in. Wrong credentials raise `Forbidden`."""
-    if current.family is None:
-        raise Unauthenticated(_("this token is from an older version; refresh it"))
     user = get_session_owner(current)
     if not user.has_usable_password():  # the provider's log-in stands in for it
         has_passed = selectors.has_passed_first_step(user, current.family)

@@ -44,8 +44,8 @@ class CurrentSession(NamedTuple):
     """The session that makes a request, according to its access token."""
 
     user_id: int
-    epoch: int | None
-    family: str | None
+    epoch: int
+    family: str
 
 
 def start_session(
@@ -150,8 +150,8 @@ def _find_owner(claims: RefreshClaims) -> User | None:
     return _select_owner(claims.epoch, claims.family).filter(id=claims.user_id).first()
 
 
-def _select_owner(epoch: int | None, family: str | None) -> UserQuerySet:
-    spent_rows = SpentRefresh.objects.filter(jti=SpentRefresh.family_key(family or ""))
+def _select_owner(epoch: int, family: str) -> UserQuerySet:
+    spent_rows = SpentRefresh.objects.filter(jti=SpentRefresh.family_key(family))
     users: UserQuerySet = User.objects.active().filter(~Exists(spent_rows), session_epoch=epoch)
     return users
 
@@ -247,7 +247,8 @@ def check_own_password(
     if password is None and user.has_usable_password():
         raise missing_password_error()
     if password is None or (can_lock_out and user.two_factor):
-        permissions.act_as_confirmed.check(is_confirmed=selectors.is_confirmed(user, family))
+        is_confirmed = family is not None and selectors.is_confirmed(user, family)
+        permissions.act_as_confirmed.check(is_confirmed=is_confirmed)
     if password is None:
         return user
     with attempts.limit_attempts(account=user.email, ip_address=ip_address, is_signed_in=True):

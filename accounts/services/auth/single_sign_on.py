@@ -95,7 +95,7 @@ def repeat_sso(current: CurrentSession, callback: Callback, *, device: str) -> N
         return _ask_for_account(arrival)
     owner_id = arrival.user.id if arrival.user else None
     permissions.repeat_provider_login.check(user_id=user.id, owner_id=owner_id)
-    if arrival.is_fresh and current.family:
+    if arrival.is_fresh:
         update_login(user, current.family, device=device, confirmed_at=timezone.now())
     return None
 

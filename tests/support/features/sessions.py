@@ -30,13 +30,14 @@ def hello(token: str) -> Any:
 
 
 def claims(user: User, **overrides: Any) -> dict[str, Any]:
-    """Returns the claims of an access token in the older format without a `family` claim."""
+    """Returns the claims of an access token."""
     now = timezone.now()
     return {
         "token_type": "access",
         "user_id": str(user.id),
         "username": user.username,
         "epoch": user.session_epoch,
+        "family": "a",
         "jti": "a",
         "iat": now,
         "exp": now + timedelta(minutes=1),

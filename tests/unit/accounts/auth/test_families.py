@@ -7,14 +7,12 @@ from datetime import timedelta
 from typing import Any
 
 import pytest
-from django.db import connections
 from django.db.models.functions import Now
 from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.auth import tokens
 from accounts.models import SpentRefresh, User
-from common.database.transactions import alias
 from common.http.revocation import revocations
 from tests.support.features.sessions import claims, hello, log_in, log_out, refresh, sign
 from tests.support.fixture_types import Rates
@@ -23,11 +21,6 @@ from tests.support.responses import assert_refused
 
 def age_spent_tokens(seconds: int) -> None:
     SpentRefresh.objects.update(spent_at=Now() - timedelta(seconds=seconds))
-
-
-def without_family(user: User, kind: str) -> str:
-    """A token from before tokens carried families."""
-    return sign(claims(user, token_type=kind, jti="old"))
 
 
 def assert_works(api: APIClient, pair: dict[str, str]) -> None:
@@ -140,31 +133,10 @@ def test_a_request_needs_no_query_to_check_the_family(
         assert hello(token).status_code == 200
 
 
-# Old and new code side by side
+# Malformed tokens
 
 
-@pytest.mark.django_db(transaction=True)
-def test_tokens_without_a_family_work_and_get_one_when_refreshed(
-    api: APIClient, alice: User
-) -> None:
-    old = without_family(alice, "refresh")
-    assert hello(without_family(alice, "access")).status_code == 200
-    first = refresh(api, old).json()
-    age_spent_tokens(31)
-    assert_refused(refresh(api, old), 401)
-    assert_ended(api, first)
-
-
-def test_the_database_sets_spent_at_for_code_that_does_not(api: APIClient, alice: User) -> None:
-    with connections[alias("accounts")].cursor() as cursor:
-        cursor.execute(
-            "INSERT INTO accounts_spentrefresh (jti, expires_at) VALUES ('old', CURRENT_TIMESTAMP)"
-        )
-    recent = SpentRefresh.objects.filter(spent_at__gt=Now() - timedelta(minutes=1))
-    assert recent.filter(jti="old").exists()
-
-
-@pytest.mark.parametrize("family", [1, ["a"], {"a": "b"}])
+@pytest.mark.parametrize("family", [None, 1, ["a"], {"a": "b"}])
 def test_a_family_that_is_not_a_string_is_refused(api: APIClient, alice: User, family: Any) -> None:
     assert_refused(hello(sign(claims(alice, family=family))), 401)
     assert_refused(refresh(api, sign(claims(alice, token_type="refresh", family=family))), 401)
