@@ -55,7 +55,7 @@ data:
   NOTIFICATIONS_GRPC: dns:///notifications-grpc:50053
   MEDIA_GRPC: dns:///media-grpc:50056
 ---
-# Runs before each deployment. docs/operations/upgrading.md has the commands, which also put your
+# Runs while the site is stopped. docs/operations/upgrading.md has the commands, which also put your
 # image in the place of the name that these manifests use.
 apiVersion: batch/v1
 kind: Job

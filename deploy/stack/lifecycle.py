@@ -164,10 +164,7 @@ class Stack:
         print_line("stopped")
 
     def restart(self, names: Sequence[str]) -> None:
-        """Restarts the programs of a kind one after the other, waiting until each is ready.
-
-        gRPC servers come first: new web processes may call operations that old servers lack.
-        """
+        """Restarts the programs of a kind one after the other, waiting until each is ready."""
         self._require_running()
         all_names = sorted(self.supervisor.states())  # includes programs that fail to start
         selected_names = names or [
@@ -178,13 +175,10 @@ class Stack:
         kinds: dict[str, list[str]] = {}
         for name in selected_names:
             kinds.setdefault(name.rstrip("_0123456789"), []).append(name)
-        servers = [group for kind, group in kinds.items() if kind.endswith("_grpc")]
-        others = [group for kind, group in kinds.items() if not kind.endswith("_grpc")]
         with ThreadPoolExecutor(MAX_PARALLEL_RESTARTS) as pool:
             try:
-                for wave in (servers, others):
-                    for _ in pool.map(self._restart_each, wave):
-                        pass
+                for _ in pool.map(self._restart_each, kinds.values()):
+                    pass
             except BaseException:
                 pool.shutdown(wait=False, cancel_futures=True)
                 raise

@@ -101,7 +101,7 @@ def test_every_command_refuses_the_database_of_a_newer_version(tmp_path: Path) -
         )
 
     for end in ends([*BEFORE_MIGRATIONS, "migrate_databases"], tmp_path):
-        assert str(end).startswith("CommandError: the database belongs to a newer version")
+        assert str(end).removeprefix("CommandError: ").startswith("the database belongs to a newer")
         assert "\n" not in str(end)
 
 

@@ -56,7 +56,9 @@ def test_postgresql_is_not_migrated_while_another_process_is_connected(
     num_before = count_migrations(old_site)
 
     with closing(psycopg2.connect(old_site["DATABASE_URL"])):
-        result = run_each(["migrate_databases", "migrate", "serve --port 0 --migrate"], environment=old_site)
+        result = run_each(
+            ["migrate_databases", "migrate", "serve --port 0 --migrate"], environment=old_site
+        )
 
     refusals = [json.loads(line) for line in result.stdout.splitlines()]
     assert len(refusals) == 3

@@ -9,9 +9,6 @@ from django.db.migrations.loader import MigrationLoader
 from rest_framework.test import APIClient
 
 from common.database.version_check import WrongVersion, list_known_migrations
-from messaging.broker import broker, dead_queue
-from messaging.relay import relay_all
-from messaging.worker import workers
 from tweets.models import Tweet
 from upkeep.doctor.databases import check_database
 
@@ -25,13 +22,13 @@ def migrated_by_newer_code(app: str = "tweets", name: str = "0099_moods") -> Ite
     other = connection.get_new_connection(connection.get_connection_params())
     try:
         other.cursor().execute(
-            "INSERT INTO django_migrations (app, name, applied) "  # noqa: S608 no user input
+            "INSERT INTO django_migrations (app, name, applied) "
             f"VALUES ('{app}', '{name}', CURRENT_TIMESTAMP)"
         )
         other.commit()
         yield
     finally:
-        other.cursor().execute(f"DELETE FROM django_migrations WHERE name = '{name}'")  # noqa: S608
+        other.cursor().execute(f"DELETE FROM django_migrations WHERE name = '{name}'")
         other.commit()
         other.close()
 

@@ -100,5 +100,4 @@ def test_only_work_that_can_wait_depends_on_the_poll() -> None:
         "media_linkuse",
         "notifications_notification",
         "tweets_completion",
-        "tweets_tweet",
     }

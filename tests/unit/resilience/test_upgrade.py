@@ -17,7 +17,7 @@ pytestmark = pytest.mark.embedded
 
 
 def write_as_before(user: Person, content: str, parent_id: int) -> int:
-    """Writes a reply and its event with the columns and fields that the old version knows."""
+    """Writes a reply and its event with the columns and fields of format 1."""
     id, now = new_id(), timezone.now()
     connection = connections[alias("tweets")]
     with connection.cursor() as cursor:

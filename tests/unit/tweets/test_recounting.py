@@ -38,7 +38,7 @@ def work() -> None:
 
 
 def send_as_before(author: User) -> Tweet:
-    """A message that an old worker has counted."""
+    """A message that format 3 has counted."""
     User.objects.filter(id=author.id).update(num_tweets=F("num_tweets") + 1)
     return TweetFactory.create(user_id=author.id, visibility="mentioned")
 

@@ -39,7 +39,7 @@ def test_revocations_are_read_at_most_once_a_second():
 def test_all_threads_of_a_new_process_wait_for_the_revocations():
     revocation.write(dict.fromkeys(map(user_member, range(1, 5_000)), revocation.expiry()))
     revocations.reset()
-    assert all(run_concurrently([partial(revocations.is_revoked, 5, 0)] * 8))
+    assert all(run_concurrently([partial(revocations.is_revoked, 5, 0, "f0")] * 8))
 
 
 def test_expired_revocations_are_ignored_and_removed():

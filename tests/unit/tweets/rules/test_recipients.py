@@ -331,9 +331,6 @@ def test_an_edit_under_a_block_is_not_shown_to_that_reader(people: People) -> No
     assert len(history(id, carol)) == TweetVersion.objects.count() + 1
 
 
-# These tests cover the guards for a rollback to format 3.
-
-
 def test_a_row_with_recipients_takes_no_mentions(people: People) -> None:
     alice, bob, _ = people
     row = Tweet.objects.filter(id=send(alice, "hello", bob))
