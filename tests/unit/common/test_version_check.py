@@ -6,9 +6,10 @@ from contextlib import contextmanager
 import pytest
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
-from rest_framework.test import APIClient
 
+from accounts.models import User
 from common.database.version_check import WrongVersion, list_known_migrations
+from tests.support.fixture_types import SignIn
 from tweets.models import Tweet
 from upkeep.doctor.databases import check_database
 
@@ -50,7 +51,9 @@ def test_every_unknown_migration_is_refused(app: str, name: str) -> None:
         assert connection.connection is None
 
 
-def test_a_request_gets_a_503_and_writes_nothing(as_alice: APIClient) -> None:
+def test_a_request_gets_a_503_and_writes_nothing(sign_in: SignIn, alice: User) -> None:
+    as_alice = sign_in(alice)
+
     with migrated_by_newer_code():
         response = as_alice.post("/tweet", {"content": "Hello"})
 
