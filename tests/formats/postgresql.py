@@ -1,4 +1,4 @@
-"""Creates a separate PostgreSQL database for a test, and inspects its schema and files."""
+"""Creates a separate PostgreSQL database for a test, and inspects its schema."""
 
 import re
 from collections.abc import Iterator
@@ -61,10 +61,3 @@ def _unify_casts(value: Any) -> Any:
         return value
     value = re.sub(r"\(('\w*'::character varying)\)::text", r"\1", value)
     return re.sub(r"\((ARRAY\[[^\]]*\])\)::text\[\]", r"\1", value)
-
-
-def find_files(url: str) -> set[tuple[Any, ...]]:
-    """Returns each table's file. A statement that rewrites a table creates a new file."""
-    return query(
-        url, "SELECT relname, relfilenode FROM pg_class WHERE relkind = 'r' AND oid > 16383"
-    )

@@ -3,7 +3,7 @@
 import fcntl
 import json
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 import psycopg2
@@ -22,16 +22,22 @@ SERVERS = [
     "serve --port 0", "run_live_server --port 0", "run_media_server --port 0",
     "run_grpc_server accounts --listen 127.0.0.1:0", "run_outbox_relay", "run_feed_worker",
 ]  # fmt: skip
-COMMANDS = ["prune_tweets", "reconcile_counters", "rebuild_search", "reset_second_factor alice"]
+COMMANDS = ["prune_tweets", "prune_accounts", "rebuild_search", "reset_second_factor alice"]
 
 
-@pytest.fixture
-def old_site(tmp_path: Path) -> Iterator[dict[str, str]]:
-    """The variables of a site on PostgreSQL whose database is not migrated yet."""
-    unpack(FORMAT, "postgresql", tmp_path)
-    with postgresql.create("guarded") as url:
-        postgresql.load(url, tmp_path)
-        yield {"DATABASE_URL": url, "DATA_DIR": str(tmp_path)}
+@contextmanager
+def load_site(folder: Path, purpose: str) -> Iterator[dict[str, str]]:
+    """Yields the variables of a site on PostgreSQL whose database is not migrated yet."""
+    unpack(FORMAT, "postgresql", folder)
+    with postgresql.create(purpose) as url:
+        postgresql.load(url, folder)
+        yield {"DATABASE_URL": url, "DATA_DIR": str(folder)}
+
+
+@pytest.fixture(scope="module")
+def old_site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, str]]:
+    with load_site(tmp_path_factory.mktemp("guarded"), "guarded") as site:
+        yield site
 
 
 def count_migrations(site: dict[str, str]) -> int:
@@ -69,11 +75,12 @@ def test_postgresql_is_not_migrated_while_another_process_is_connected(
 
 
 @pytest.mark.real
-def test_a_restart_within_one_version_needs_no_stop(old_site: dict[str, str]) -> None:
-    assert run("manage.py", "migrate_databases", environment=old_site).returncode == 0
+def test_a_restart_within_one_version_needs_no_stop(tmp_path: Path) -> None:
+    with load_site(tmp_path, "restarted") as site:
+        assert run("manage.py", "migrate_databases", environment=site).returncode == 0
 
-    with closing(psycopg2.connect(old_site["DATABASE_URL"])):
-        assert run("manage.py", "migrate_databases", environment=old_site).returncode == 0
+        with closing(psycopg2.connect(site["DATABASE_URL"])):
+            assert run("manage.py", "migrate_databases", environment=site).returncode == 0
 
 
 @pytest.mark.embedded

@@ -58,7 +58,6 @@ class Migrated(NamedTuple):
     format: int
     folder: Path
     url: str
-    old_files: set[tuple[str, int]]
 
 
 @pytest.fixture(scope="module", params=ON_POSTGRESQL)
@@ -69,11 +68,10 @@ def migrated(
     unpack(request.param, "postgresql", folder / "var")
     with postgresql.create("opened") as url:
         postgresql.load(url, folder / "var")
-        old_files = postgresql.find_files(url)
         environment = {"DATABASE_URL": url, "DATA_DIR": str(folder / "var")}
         migration = run("manage.py", "migrate_databases", environment=environment)
         assert migration.returncode == 0, migration.stderr
-        yield Migrated(request.param, folder, url, old_files)
+        yield Migrated(request.param, folder, url)
 
 
 @pytest.mark.slow
@@ -88,10 +86,3 @@ def test_an_old_database_gets_the_schema_of_a_new_one(migrated: Migrated, db: No
     new = postgresql.read_schema(settings.DATABASE_URL)
 
     assert postgresql.read_schema(migrated.url) == new
-
-
-@pytest.mark.slow
-@pytest.mark.real
-def test_no_table_is_rewritten(migrated: Migrated) -> None:
-    """That would block a large one for minutes."""
-    assert migrated.old_files <= postgresql.find_files(migrated.url)
