@@ -1,5 +1,6 @@
 """Data opens five years after it was written: what is due happens once, and the rest stays."""
 
+import json
 import re
 from collections.abc import Iterator
 from pathlib import Path
@@ -215,7 +216,7 @@ def assert_format_7_has_aged(site: Site) -> None:
 
 
 def list_lasting(before: list[Read], format: int) -> list[Read]:
-    lasting = list(filter(is_lasting, before))
+    lasting = [without_daily_numbers(old) for old in before if is_lasting(old)]
     if format < 4:
         return lasting
     # A suspension has ended, and the application has expired.
@@ -227,6 +228,15 @@ def list_lasting(before: list[Read], format: int) -> list[Read]:
 def is_lasting(old: Read) -> bool:
     is_transient = any(name in f"{old.name} {old.path} {old.body}" for name in CHANGING)
     return not is_transient and not any(words in old.path for words in (*PRUNED, RANKED_BY_AGE))
+
+
+def without_daily_numbers(old: Read) -> Read:
+    """Removes the `history` of each hashtag, which shows the last seven days."""
+
+    def remove_history(value: Json) -> Json:
+        return {key: value[key] for key in value.keys() - {"history"}}
+
+    return old._replace(body=json.loads(json.dumps(old.body), object_hook=remove_history))
 
 
 def read_own(site: Site, name: str, kind: str) -> Json:
