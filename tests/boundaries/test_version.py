@@ -14,7 +14,6 @@ from tests.formats.stored import (
     LAST_RELEASE,
     NUM_RELEASED_MIGRATIONS,
     RELEASES,
-    SIDE_BY_SIDE_VERSION,
     unpack,
 )
 from tests.support.commands import ROOT, run
@@ -76,18 +75,10 @@ def test_the_number_of_released_migrations_agrees_with_the_archives(tmp_path: Pa
         assert num_stored <= NUM_RELEASED_MIGRATIONS <= len(current)
 
 
-def test_a_format_is_stored_before_the_next_one_begins() -> None:
+def test_a_format_is_stored_before_the_next_format_or_release() -> None:
     assert set(range(1, DATA_FORMAT)) <= set(COMMITS), STORE_DATA
-
-
-def test_a_release_is_tested_on_the_data_and_beside_the_code_of_the_previous_one() -> None:
-    *_, before_last, last = RELEASES
-
     if IS_RELEASE:
         assert LAST_RELEASE.format in COMMITS, STORE_DATA
-        assert last == SIDE_BY_SIDE_VERSION, STORE_DATA
-    else:
-        assert SIDE_BY_SIDE_VERSION in (before_last, last), STORE_DATA
 
 
 def test_the_version_is_newer_than_every_recorded_release() -> None:

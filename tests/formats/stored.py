@@ -20,7 +20,7 @@ class Release(NamedTuple):
     format: int
 
 
-# By version, oldest first. docs/releasing.md says when each of these three values changes.
+# By version, oldest first. docs/releasing.md says when each of these two values changes.
 RELEASES = {
     "0.1": Release("5a240d1", 1),
     "0.2": Release("6b9abea", 2),
@@ -33,8 +33,6 @@ RELEASES = {
 # The last release has this many migrations. The number reveals a new one even before that
 # release's archives exist.
 NUM_RELEASED_MIGRATIONS = 158
-# The scripts in `test_side_by_side*.py` are written for this version's code.
-SIDE_BY_SIDE_VERSION = "0.6.0"
 
 LAST_RELEASE = list(RELEASES.values())[-1]
 # The last released commit of each format that has archives.

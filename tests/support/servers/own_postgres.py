@@ -1,10 +1,9 @@
-"""A PostgreSQL server for one test, which may change its settings."""
+"""A PostgreSQL server for one test."""
 
 import shutil
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import replace
 from pathlib import Path
 
 from deploy.local import ports
@@ -15,8 +14,8 @@ from tests.support.servers.components import server_component
 
 
 @contextmanager
-def run_postgres(*settings: str) -> Iterator[int]:
-    """Runs the server, and yields its port. A setting has the form `name=value`."""
+def run_postgres() -> Iterator[int]:
+    """Runs the server, and yields its port."""
     require_program("postgres")
     folder = Path(tempfile.mkdtemp(prefix="microblog-postgres-", dir="/var/tmp"))
     folder.chmod(0o755)  # lets PostgreSQL's user enter the folder
@@ -26,10 +25,7 @@ def run_postgres(*settings: str) -> Iterator[int]:
         for candidate in list_servers(folder, clone=folder, server_ports=server_ports)
         if candidate.name == "postgres"
     ]
-    options = [word for setting in settings for word in ("-c", setting)]
-    component = server_component(
-        replace(server, command=lambda: [*server.command(), *options]), folder
-    )
+    component = server_component(server, folder)
     try:
         component.start()
         wait_until(server.is_ready, seconds=60)
