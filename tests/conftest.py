@@ -13,6 +13,7 @@ from django.conf import settings
 from django.db import connection, connections
 from django.db.backends.signals import connection_created
 from django.dispatch import receiver
+from django.test import Client
 from django.test.utils import setup_databases
 from pytest_django import Settings
 from rest_framework.test import APIClient
@@ -49,6 +50,7 @@ from tests.support.servers import database_sessions
 from tests.support.servers.redis_cluster import redis_cluster  # noqa: F401 fixture, started on demand
 from tests.support.servers.redis_server import own_redis  # noqa: F401 fixture
 from tests.support.servers.s3 import s3, s3_endpoint  # noqa: F401 fixtures
+from web.pages.version import page_version
 
 pytest_plugins = [
     f"tests.support.plugins.{name}"
@@ -62,6 +64,11 @@ logging.getLogger("httpx").setLevel(logging.WARNING)
 httpx._transports.default.create_ssl_context = cache(httpx.create_ssl_context)
 # A server checks the mark at its start. Otherwise the first test would count the check's queries.
 members_only._is_mark_checked = True
+# Django's test clients act as current pages, unless a test passes another `X-Page-Version`.
+_base_environ = Client._base_environ
+Client._base_environ = lambda self, **request: (
+    {"HTTP_X_PAGE_VERSION": page_version()} | _base_environ(self, **request)
+)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

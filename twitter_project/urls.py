@@ -23,6 +23,7 @@ from twitter_project.server.headers import ADMIN_HEADERS, WEB_HEADERS, route_hea
 from twitter_project.server.page_language import PageLanguage
 from twitter_project.server.routes import decorate_routes, route_middleware
 from web.middleware import Sessions
+from web.outdated_pages import OutdatedPages
 
 admin.autodiscover()
 if admin.site.is_registered(TOTPDevice):
@@ -47,7 +48,9 @@ def _list_routes(service: str) -> list[Any]:
 web_urls, _, _ = decorate_routes(
     include(_list_routes("web") if "web" in settings.SERVICES else []),
     route_headers(WEB_HEADERS),
-    route_middleware(PageLanguage, Sessions, ModernCsrfViewMiddleware, MessageMiddleware),
+    route_middleware(
+        PageLanguage, Sessions, ModernCsrfViewMiddleware, MessageMiddleware, OutdatedPages
+    ),
 )
 
 # The resolver tries patterns in order: the routes with the most traffic come first.

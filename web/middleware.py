@@ -2,7 +2,7 @@ import time
 from collections.abc import Callable
 from typing import cast
 
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase, QueryDict
 from django.utils.translation import gettext as _
 from modern_csrf.middleware import ModernCsrfViewMiddleware
 
@@ -30,6 +30,7 @@ class Sessions:
         request.visitor = request.viewer_id = request.token = None
         request.is_session_unavailable = False
         request.form_path = request.live_position = ""
+        request.saved_form = QueryDict()
         request.num_unread = None
         request.received_at_ms = time.time_ns() // 1_000_000
         try:

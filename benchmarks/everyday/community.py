@@ -9,6 +9,7 @@ from typing import Any, NamedTuple
 import httpx
 
 from benchmarks.http_load import bearer
+from deploy.local.pages import FromPage
 
 MEMBER_COUNT, FOLLOWS_PER_MEMBER, TWEET_COUNT, REPLIES_PER_THREAD = 24, 12, 1200, 10
 HASHTAG = "harbour"
@@ -123,7 +124,7 @@ def register(client: httpx.Client, number: int, app: dict[str, str]) -> Member:
         client_secret=app["client_secret"],
         scope=_SCOPES,
     )
-    cookie = client.post("/login", data=login).cookies["session"]
+    cookie = client.post("/login", data=login, auth=FromPage()).cookies["session"]
     client.cookies.clear()
     return Member(
         number,

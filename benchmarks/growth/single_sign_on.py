@@ -21,6 +21,7 @@ from jwt.algorithms import ECAlgorithm
 from accounts.mail import texts
 from accounts.models import Identity, User
 from accounts.services import expire_identities
+from web.pages.version import VERSION_HEADER, page_version
 
 LOGIN_PATH = "/login/sso"
 
@@ -70,7 +71,7 @@ def serve_provider() -> Iterator[None]:
 @override_settings(SITE_URL=settings.SITE_URL or "http://testserver")
 def visit(subject: str, path: str, body: str) -> None:
     """Requests the page in a new browser, after the steps that lead to it. Exits if one fails."""
-    browser = Client(headers={"Accept": "text/html"})
+    browser = Client(headers={"Accept": "text/html", VERSION_HEADER: page_version()})
     if path == _CALLBACK_PATH:
         _check_redirect(_log_in(browser, subject), "/home", _ACCOUNT_PATH)
     elif path in (_ACCOUNT_PATH, _LINK_PATH):

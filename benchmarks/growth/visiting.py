@@ -43,6 +43,7 @@ from messaging.watches import Watch
 from messaging.worker import workers
 from notifications.models import MailSetting, Push
 from notifications.services.mailing import mail_unread
+from web.pages.version import VERSION_HEADER, page_version
 
 # The work that these constants limit grows with the site until it reaches the limit. They are
 # lowered here, so that both sites reach them.
@@ -297,7 +298,7 @@ def _app_client(person: str) -> Client:
 
 @cache
 def _browser_client(person: str) -> Client:
-    client = Client(headers={"Accept": "text/html"})
+    client = Client(headers={"Accept": "text/html", VERSION_HEADER: page_version()})
     if person == "boss":
         client.force_login(User.objects.get(username=person))
     elif person != "anybody":

@@ -8,6 +8,7 @@ minutes. One process serves all of them, as on a site with one server.
 import json
 from collections.abc import Callable, Sequence
 
+import httpx
 from websockets.sync.client import connect
 from websockets.typing import Subprotocol
 
@@ -18,6 +19,7 @@ from benchmarks.rows.home import cookies_of
 from benchmarks.samples import Sample
 from benchmarks.server_pids import POSTGRES, REDIS
 from benchmarks.testbed import Testbed
+from deploy.local.pages import read_version_header
 
 
 def prepare(testbed: Testbed) -> Comparison:
@@ -26,11 +28,13 @@ def prepare(testbed: Testbed) -> Comparison:
     base_url, process = testbed.web({"RABBITMQ_URL": ""}, threads=4)
     connection = testbed.connect(base_url)
 
+    version_header = read_version_header(httpx.get(f"{base_url}/login", trust_env=False).text)
+
     def load(path: str, cookie: str) -> None:
         expect_ok(0, connection.fetch(request("GET", path, headers={"Cookie": cookie})))
 
     def get_ticket(cookie: str) -> str:
-        headers = {"Cookie": cookie, "HX-Request": "true", "Content-Length": "0"}
+        headers = {"Cookie": cookie, "HX-Request": "true", "Content-Length": "0"} | version_header
         return str(connection.fetch_json(request("POST", "/ticket", headers=headers))["ticket"])
 
     def view(cookie: str) -> None:

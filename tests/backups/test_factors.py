@@ -5,6 +5,7 @@ from pathlib import Path
 import httpx
 import pytest
 
+from deploy.local.pages import FromPage
 from tests.backups.installations import Installation
 from tests.formats.people import Site, password_of
 from tests.support.features.factors import PasskeyDevice, code_of, next_code_of
@@ -17,7 +18,9 @@ CREDENTIALS = {"email": "dora", "password": password_of("dora")}
 
 def open_browser(site: Site) -> httpx.Client:
     """The pages offer passkeys only at the host of `SITE_URL`."""
-    return httpx.Client(base_url=site.address, headers={"Host": "localhost"}, timeout=60)
+    return httpx.Client(
+        base_url=site.address, headers={"Host": "localhost"}, timeout=60, auth=FromPage()
+    )
 
 
 def add_factors(site: Site, device: PasskeyDevice) -> tuple[str, list[str]]:

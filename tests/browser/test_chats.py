@@ -8,7 +8,7 @@ from playwright.sync_api import Locator, Page, Route, expect
 from tests.browser.test_uploading import HAND_OVER, choose
 from tests.support.samples.form_files import stripes
 from tests.support.visitors.accessibility import RULES, violations
-from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor, post_form
 from tests.support.visitors.intercepting import intercept
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -47,7 +47,7 @@ def send(sender: Visitor, recipient: Visitor, *texts: str) -> None:
     """Without a page."""
     for text in texts:
         form = {"content": text}
-        assert sender.page.request.post(url_of(recipient), form=form, max_redirects=0).status == 302
+        assert post_form(sender.page, url_of(recipient), form=form, max_redirects=0).status == 302
 
 
 def open_menu(page: Page, text: str) -> Locator:
@@ -235,7 +235,7 @@ def test_refused_messages_wait_and_go_on_without_a_member(open_browser: OpenBrow
         say(page, "one", "two")
     box(page).fill("three")
 
-    assert carol.page.request.post(f"/@{alice.username}/block", form={"next": "/about"}).ok
+    assert post_form(carol.page, f"/@{alice.username}/block", form={"next": "/about"}).ok
     expect(page.locator("#outbox .bubble")).to_have_count(2)
     held[0].continue_()
 

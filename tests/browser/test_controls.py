@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from deploy.local.conditions import wait_until
 from tests.browser.steps import press
-from tests.support.visitors.browsing import PASSWORD
+from tests.support.visitors.browsing import PASSWORD, post_form
 from tests.support.visitors.composing import choose_audience
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.long]
@@ -111,7 +111,7 @@ def test_a_member_sets_a_deletion_rule_and_a_new_name(register, check_page):
 def test_a_member_turns_on_mail(open_browser, look, check_page):
     width, theme = look.split("-")
     page = open_browser(viewport={"width": int(width), "height": 800}, color_scheme=theme).page
-    page.request.post("/login", form={"email": "grace", "password": "password"})
+    post_form(page, "/login", form={"email": "grace", "password": "password"})
     page.goto("/settings/notifications")
     page.get_by_label("Unread messages", exact=True).check()
     check_page(page, "mail")

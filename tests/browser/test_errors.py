@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from deploy.local.conditions import wait_until
 from tests.browser.steps import press
 from tests.browser.test_chats import allow
-from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.browsing import OpenBrowser, Visitor, post_form
 
 pytestmark = pytest.mark.browser
 
@@ -46,7 +46,7 @@ def test_replying_to_a_deleted_tweet_keeps_the_page(alice: Visitor) -> None:
     page.route("**/ticket", lambda route: None)  # a live update would remove the tweet
     tweet = alice.post("Soon gone")
     url = tweet.locator("[href$='/delete']").get_attribute("href")
-    assert page.request.post(url, form={"next": "/home"}, max_redirects=0).status == 302
+    assert post_form(page, url, form={"next": "/home"}, max_redirects=0).status == 302
 
     tweet.locator("[data-compose]").click()
 

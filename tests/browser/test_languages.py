@@ -13,7 +13,7 @@ from deploy.local.conditions import wait_until
 from tests.support import languages
 from tests.support.languages import find_latin_words, read_page, translate
 from tests.support.servers.serving import FAST_SIGNUP_ENV, start
-from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.browsing import OpenBrowser, Visitor, post_form
 from tests.support.visitors.uploading import noise
 from web.templating import shorten
 
@@ -143,12 +143,12 @@ def reader(alice: Visitor, bob: Visitor) -> Reader:
 
 
 def submit(visitor: Visitor, path: str, **fields: str) -> None:
-    assert visitor.page.request.post(path, form=fields, max_redirects=0).status == 302
+    assert post_form(visitor.page, path, form=fields, max_redirects=0).status == 302
 
 
 def post(visitor: Visitor, **fields: str) -> str:
     """Returns the path of the new tweet."""
-    response = visitor.page.request.post("/compose", form=fields, headers={"HX-Request": "true"})
+    response = post_form(visitor.page, "/compose", form=fields, headers={"HX-Request": "true"})
     return response.headers["x-posted"]
 
 

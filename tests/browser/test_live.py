@@ -10,7 +10,7 @@ from deploy.local.conditions import wait_until
 from deploy.local.probes import responds
 from deploy.local.processes import Process, Processes
 from tests.support.servers.system import System
-from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.browsing import OpenBrowser, Visitor, post_form
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -93,7 +93,7 @@ def test_muting_a_word_offers_no_new_tweets(alice: Visitor, bob: Visitor, path: 
     page, tab = bob.page, bob.page.context.new_page()
     path = path.format(tag=alice.username)
     for text in [*(f"Loaf {number}" for number in range(21)), "A zebra"]:
-        alice.page.request.post("/compose", form={"content": f"{text} #{alice.username}"})
+        post_form(alice.page, "/compose", form={"content": f"{text} #{alice.username}"})
     wait_until(lambda: "A zebra" in page.request.get(path).text(), 30.0)
     with page.expect_websocket() as opened:
         page.goto(path)

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from deploy.local.conditions import wait_until
-from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.browsing import OpenBrowser, Visitor, post_form
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 
@@ -107,7 +107,7 @@ def test_an_abandoned_prefetch_does_not_hide_a_later_write(carol: Visitor) -> No
     prefetches = Prefetches(page)
     path = prefetches.hold_until_ready(profile)
     prefetches.release_elsewhere()
-    page.request.post("/compose", form={"content": "From another tab"})
+    post_form(page, "/compose", form={"content": "From another tab"})
 
     profile.click()
 

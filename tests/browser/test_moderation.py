@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.features.uploads import tiny_image
 from tests.support.visitors.accessibility import RULES, violations
-from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.browsing import OpenBrowser, Visitor, post_form
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow, pytest.mark.long]
 
@@ -72,7 +72,7 @@ def test_a_newcomers_picture_is_reported_and_removed(open_browser: OpenBrowser, 
     page.get_by_role("link", name="Go to your feed").click()
     expect(page.locator("#others article").first).to_be_visible()
     look(spammer, "feed")
-    page.request.post("/compose", multipart={"content": "Cheap pills", "file_1": picture})
+    post_form(page, "/compose", multipart={"content": "Cheap pills", "file_1": picture})
 
     victim = open_browser().log_in("bob")
     victim.page.goto("/@pill_shop")

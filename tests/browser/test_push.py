@@ -12,7 +12,7 @@ from playwright.sync_api import CDPSession, Page, Worker, expect
 from deploy.local.conditions import wait_until
 from tests.support.features.push import ENDPOINT, Device
 from tests.support.visitors.accessibility import examine
-from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.browsing import OpenBrowser, Visitor, post_form
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 
@@ -132,7 +132,7 @@ def test_pages_renew_a_lost_subscription_until_it_is_turned_off(open_browser: Op
     page.get_by_label("Likes").check()
     turn_on(page)
     wait_until(lambda: page.evaluate("sessionStorage.getItem('pushRenewedAt')"))
-    page.request.post(PAGE, form={"off": ""})  # as if the server had ended it
+    post_form(page, PAGE, form={"off": ""})  # as if the server had ended it
     page.evaluate("sessionStorage.clear()")
 
     with page.expect_response(f"{PAGE}/renew"):

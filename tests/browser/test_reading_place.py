@@ -6,7 +6,7 @@ from playwright.sync_api import Locator, Page, expect
 from deploy.local.conditions import wait_until
 from tests.browser.test_chats import PHONE, said, send, url_of
 from tests.browser.test_live import follow, load_home, top_of
-from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.browsing import OpenBrowser, Visitor, post_form
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.long]
 
@@ -50,7 +50,7 @@ def assert_stays(element: Locator, top: float) -> None:
 
 
 def post(page: Page, path: str, **form: str) -> None:
-    assert page.request.post(path, form=form, max_redirects=0).status == 302
+    assert post_form(page, path, form=form, max_redirects=0).status == 302
 
 
 def fill_home(alice: Visitor, bob: Visitor) -> None:

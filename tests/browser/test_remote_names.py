@@ -11,7 +11,7 @@ from tests.clients.running import ONLY_LOOPBACK
 from tests.support.commands import run
 from tests.support.features.federating import SITE_URL
 from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
-from tests.support.visitors.browsing import PASSWORD, OpenBrowser
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, post_form
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
 
@@ -70,9 +70,9 @@ def test_no_page_cuts_a_host(server: Server, open_browser: OpenBrowser, shots: P
     alice = open_browser(base_url=server.address)
     page = alice.page
     form = {"username": "alice", "email": "alice@example.com", "password": PASSWORD}
-    page.request.post("/signup", form=form)
+    post_form(page, "/signup", form=form)
     id = seed(server)
-    page.request.post("/compose", form={"content": "Look", "quote": id})
+    post_form(page, "/compose", form={"content": "Look", "quote": id})
     wait_until(lambda: "Trust me" in page.request.get("/notifications").text())
 
     def look(name: str, path: str = "") -> None:

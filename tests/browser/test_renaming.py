@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from deploy.local.conditions import wait_until
 from tests.browser.test_chats import SEND, allow, said, say, url_of
 from tests.browser.test_push import PAGE, open_settings, turn_on
-from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor, post_form
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -20,7 +20,7 @@ STORE_PUSH_BY_NAME = """visitor => {
 def rename(visitor: Visitor) -> None:
     visitor.username += "x"
     form = {"username": visitor.username, "password": PASSWORD}
-    assert visitor.page.request.post("/settings/username", form=form, max_redirects=0).status == 302
+    assert post_form(visitor.page, "/settings/username", form=form, max_redirects=0).status == 302
 
 
 def test_text_and_waiting_messages_outlast_a_new_name(open_browser: OpenBrowser) -> None:

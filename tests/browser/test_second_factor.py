@@ -16,7 +16,7 @@ from tests.support import commands
 from tests.support.features.factors import code_of, next_code_of
 from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, FAST_SIGNUP_ENV, Server, start
 from tests.support.visitors.accessibility import RULES, examine, violations
-from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor, post_form
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.slow]
 
@@ -213,7 +213,7 @@ def test_a_passkey_alone_logs_in_confirms_and_allows_a_reset(
     look(member, "passkey")
 
     log_out(page)
-    page.request.post("/forgot", form={"email": f"{member.username}@example.com"})
+    post_form(page, "/forgot", form={"email": f"{member.username}@example.com"})
     page.goto(server.process.wait_until(lambda: server.process.find_in_log(RESET_LINK)))
     page.get_by_label("New password").fill("another password")
     page.get_by_label("Recovery code").fill("a wrong code")

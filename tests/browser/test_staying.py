@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Locator, Route, expect
 
 from deploy.local.conditions import wait_until
+from deploy.local.pages import read_version_header
 from tests.support.visitors.browsing import PASSWORD, OpenBrowser
 from tests.support.visitors.intercepting import intercept
 
@@ -71,9 +72,8 @@ def test_an_edit_outlives_a_log_out_elsewhere_and_a_wrong_password(
     # Each process learns of it by itself, so ask the one that saves. The browser keeps its cookies.
     url = urljoin(page.url, page.locator("dialog form.form").get_attribute("action"))
     cookies = {cookie["name"]: cookie["value"] for cookie in page.context.cookies()}
-    wait_until(
-        lambda: httpx.get(url, cookies=cookies, headers={"HX-Request": "true"}).status_code == 401
-    )
+    headers = read_version_header(page.request.get("/help").text()) | {"HX-Request": "true"}
+    wait_until(lambda: httpx.get(url, cookies=cookies, headers=headers).status_code == 401)
 
     page.get_by_role("button", name="Save").click()
     page.wait_for_url("**/login?**")

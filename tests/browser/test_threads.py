@@ -14,8 +14,8 @@ def say(visitor: Visitor, text: str, parent_id: str = "", **fields: str) -> str:
     """Posts as another tab would, and returns the id."""
     address: str = visitor.page.evaluate(
         """async (fields) => {
-            const visitor = document.querySelector("[name=visitor]").value;
-            const body = new URLSearchParams({ visitor, ...fields });
+            const pageFields = Object.fromEntries(new FormData(document.forms.act));
+            const body = new URLSearchParams({ ...pageFields, ...fields });
             return (await fetch("/compose", { method: "POST", body })).url;
         }""",
         {"content": text, "reply": parent_id, "visibility": "unlisted", **fields},

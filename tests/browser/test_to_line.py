@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.support.features.drafts import DRAFTS, body_of
-from tests.support.visitors.browsing import PASSWORD, OpenBrowser
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser, post_form
 from tests.support.visitors.composing import choose_audience
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -95,7 +95,7 @@ def test_the_to_line_takes_typed_names_and_outlives_a_reload(open_browser: OpenB
 @pytest.mark.long
 def test_a_second_public_reply_begins_with_the_same_mentions(open_browser: OpenBrowser) -> None:
     alice, bob = (open_browser().register() for _ in range(2))
-    posted = alice.page.request.post("/compose", form={"content": f"Hello @{bob.username}"})
+    posted = post_form(alice.page, "/compose", form={"content": f"Hello @{bob.username}"})
     alice.page.goto(posted.url)
     text = alice.page.locator("[name=content]")
 

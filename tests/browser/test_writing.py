@@ -5,7 +5,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from common.text.length import measure
 from tests.support.visitors.accessibility import violations
-from tests.support.visitors.browsing import OpenBrowser, Visitor
+from tests.support.visitors.browsing import OpenBrowser, Visitor, post_form
 from tests.support.visitors.intercepting import intercept
 
 PHONE = {"width": 390, "height": 740}
@@ -101,7 +101,7 @@ def test_sending_shows_before_the_answer(alice: Visitor) -> None:
 @pytest.mark.parametrize("has_scripts", [True, False])
 def test_a_default_limit_is_in_view(open_browser: OpenBrowser, has_scripts: bool) -> None:
     page = open_browser(java_script_enabled=has_scripts).register().page
-    page.request.post("/settings/privacy", form={"reply_policy": "mentioned"})
+    post_form(page, "/settings/privacy", form={"reply_policy": "mentioned"})
 
     open_composer(page).click()
 

@@ -2,6 +2,7 @@
 
 import httpx
 
+from deploy.local.pages import FromPage
 from tests.chaos.load import Ledger
 from tests.chaos.site import Site
 from tests.support.features.push import Device
@@ -30,7 +31,7 @@ class Outside(loopback_sites.Site):
         """Subscribes the user's browser to mentions and replies."""
         device = self._devices[name] = Device(f"{self.url}/push/{name}")
         form = {"endpoint": device.endpoint, "choice": "mentions", **device.keys}
-        with httpx.Client(base_url=web, timeout=25) as browser:
+        with httpx.Client(base_url=web, timeout=25, auth=FromPage()) as browser:
             browser.post("/login", data={"email": f"{name}@example.com", "password": PASSWORD})
             assert browser.post("/settings/notifications/renew", data=form).status_code == 204
 

@@ -14,6 +14,7 @@ from django.conf import settings
 
 from deploy.local import ports
 from deploy.local.conditions import wait_until
+from deploy.local.pages import FromPage
 from tests.clients.running import ONLY_LOOPBACK, serving
 from tests.support.factories import RegistrationFactory
 from tests.support.features.people import expect
@@ -31,7 +32,7 @@ def running_bot(url: str, folder: Path) -> Iterator[tuple[subprocess.Popen[str],
     paths = os.pathsep.join(map(str, (ONLY_LOOPBACK, package / "source", package / "lib")))
     identity = RegistrationFactory()
     with (
-        httpx.Client(base_url=url) as browser,
+        httpx.Client(base_url=url, auth=FromPage()) as browser,
         subprocess.Popen(
             [sys.executable, "-uc", code.replace("http://127.0.0.1:8000", url)],
             cwd=folder,

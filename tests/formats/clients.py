@@ -8,6 +8,7 @@ from urllib.parse import parse_qsl, urlencode, urlsplit
 import httpx
 from cryptography.hazmat.primitives.asymmetric import ec
 
+from deploy.local.pages import read_version_header
 from notifications.push.keys import to_point, to_text
 from tests.formats.people import Json, Site, email_of, password_of
 
@@ -33,7 +34,10 @@ class Browser:
         """Submits a form, and returns the URL to which the response redirects."""
         # The transport is used directly, because httpx's client rejects a redirect to an app's
         # custom scheme, even without following it.
-        request = httpx.Request("POST", self._address + path, data=form, cookies=self.cookies)
+        headers = read_version_header(httpx.get(f"{self._address}/login", timeout=60).text)
+        request = httpx.Request(
+            "POST", self._address + path, data=form, headers=headers, cookies=self.cookies
+        )
         with httpx.HTTPTransport() as transport:
             response = transport.handle_request(request)
             response.read()

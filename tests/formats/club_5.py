@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 import httpx
 
+from deploy.local.pages import FromPage
 from tests.formats.credentials import Credentials
 from tests.formats.people import MODERATOR, Site, email_of, password_of
 from tests.formats.reading import Read, read
@@ -38,7 +39,9 @@ CLAIMS = {"carol": {"sub": "carol-1"}, "dora": {"sub": "dora-1", "groups": ["sta
 
 def open_browser(site: Site) -> httpx.Client:
     """The pages offer passkeys only at the host of `SITE_URL`."""
-    return httpx.Client(base_url=site.address, headers={"Host": "localhost"}, timeout=60)
+    return httpx.Client(
+        base_url=site.address, headers={"Host": "localhost"}, timeout=60, auth=FromPage()
+    )
 
 
 def register(site: Site) -> None:

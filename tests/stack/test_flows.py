@@ -11,6 +11,7 @@ import redis
 
 from common.http.revocation import KEY
 from deploy.local.conditions import wait_until
+from deploy.local.pages import FromPage
 from deploy.stack import lifecycle
 from deploy.stack.environment import redis_url
 from deploy.stack.topology import choose_ports, list_programs
@@ -183,6 +184,7 @@ async def test_the_picture_flow(http: httpx.AsyncClient) -> None:
 async def test_a_form_posts_a_picture(http: httpx.AsyncClient, side: int) -> None:
     identity = RegistrationFactory()
     alice = await register(http, **identity)
+    http.auth = FromPage()
     await http.post("/login", data={"email": identity["email"], "password": identity["password"]})
 
     sent = await http.post("/compose", data={"content": "Snow."}, files={"file_1": noise(side)})

@@ -12,6 +12,7 @@ import httpx
 import psycopg2
 import pytest
 
+from deploy.local.pages import FromPage
 from deploy.stack.environment import database_url
 from deploy.stack.topology import name_databases
 from tests.stack.conftest import NAME, Stack
@@ -63,7 +64,7 @@ async def visiting(stack: Stack) -> AsyncIterator[Visitor]:
     name = unique_word()
     async with (
         httpx.AsyncClient(base_url=stack.address, timeout=30) as api,
-        httpx.AsyncClient(base_url=stack.address, timeout=30) as browser,
+        httpx.AsyncClient(base_url=stack.address, timeout=30, auth=FromPage()) as browser,
     ):
         member = await register(api, username=name, email=f"{name}@example.com")
         api.headers.update(member.headers)

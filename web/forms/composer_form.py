@@ -20,6 +20,7 @@ from web.forms.composer import FORM_FIELDS, composer_context
 from web.forms.policies import read_policies
 from web.forms.polls import check_poll, read_poll
 from web.forms.recipients import Recipient
+from web.pages.version import VERSION_FIELD
 from web.visitors import Defaults, Request, recall_defaults
 
 
@@ -107,7 +108,7 @@ def make_idempotency_key(form: QueryDict, post: Json, destination: Destination) 
     changed text makes another tweet. Line breaks are normalized, because scripts send LF and
     browsers send CRLF. Attachments and recipients contribute only their ids to the key.
     """
-    ignored_prefixes = ("file_", "alt_", "media_", recipients.CHECKBOX_FIELD)
+    ignored_prefixes = ("file_", "alt_", "media_", recipients.CHECKBOX_FIELD, VERSION_FIELD)
     fields = [pair for pair in form.items() if not pair[0].startswith(ignored_prefixes)]
     ids = [*post.get("media_ids", ()), *sorted(destination.recipient_ids)]
     text = urlencode(fields).replace("%0D%0A", "%0A") + ",".join(ids)
@@ -149,7 +150,7 @@ def resubmission_context(
     """Returns the composer's context with all values of a rejected or unsent form."""
     context = form_context(request, form, defaults=defaults, draft=draft)
     context |= uploading.attachments_context(form, attachments) | _to_line_context(request, form)
-    if request.method == "POST" and "key" in form:
+    if "key" in form:
         context["key"] = form["key"]
     return context | {"poll": read_poll(form), "unshown": form.get("unshown", "")}
 

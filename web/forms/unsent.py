@@ -1,4 +1,4 @@
-"""Saves the text of a form that could not be sent, because of an ended session or an outage.
+"""Saves the text of a form that could not be sent, after a log-out, an outage or an upgrade.
 
 The text is saved in a cookie, because a URL would end up in the browser's history and in logs. If
 the text is too long for a cookie, it remains in the page, from which the user can resubmit it.
@@ -44,7 +44,8 @@ def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
     @wraps(view)
     def wrapper(request: Request, **kwargs: Any) -> HttpResponse:
         request.form_path = request.path
-        request.saved_form = QueryDict() if is_partial(request) else _read(request)
+        if not is_partial(request):
+            request.saved_form = _read(request)
         response = signed_in_view(request, **kwargs)
         if _must_save_form(request, response):
             if request.method == "POST":
@@ -60,6 +61,16 @@ def form_page(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
 def submitted_or_saved_form(request: Request) -> QueryDict:
     """Returns the submitted form, or else the one that `form_page` restored. It may be empty."""
     return request.POST or request.saved_form
+
+
+def keep_form(request: Request, response: HttpResponse) -> bool:
+    """Saves the submitted form for its page, without its files. Returns False if it is too long."""
+    form = request.POST.copy()
+    if request.FILES:
+        form[LOST_FILES_FIELD] = "yes"
+    value = _dump(request, form)
+    _set_cookie(response, value)
+    return bool(value)
 
 
 def refuse_upload(request: Request, error: ServiceError) -> HttpResponse:

@@ -17,6 +17,7 @@ from common.http.query_flags import QUERY_FALSE
 from common.languages import current_language
 from notifications import operations as notifications
 from web.identities import describe_provider
+from web.pages.version import VERSION_FIELD, page_version
 from web.visitors import (
     Request,
     had_unread_chats,
@@ -27,9 +28,7 @@ from web.visitors import (
 
 _THEMES = ("light", "dark")
 _PATHS_WITH_EMAIL_REMINDER = ("/home", "/notifications", "/settings", "/welcome")
-# Each form contains the id of the user for whom it was rendered, so that `web.middleware` can
-# reject the form if another user has logged in since.
-_VISITOR_FIELD = '<input type="hidden" name="visitor" value="{}">'
+_HIDDEN_FIELD = '<input type="hidden" name="{}" value="{}">'
 
 
 def render_page(
@@ -55,6 +54,12 @@ def render_page(
         "path": request.path,
         "full_path": request.get_full_path(),
         "is_partial": is_partial(request),
+        "version": page_version(),
+        # Each form names its version and its user, so that it is refused after an upgrade, or if
+        # another user has logged in since.
+        "page_fields": format_html(_HIDDEN_FIELD, VERSION_FIELD, page_version()),
+        # A reload would lose what this page shows, such as a refused text or recovery codes.
+        "is_irreplaceable": request.method == "POST" or bool(request.saved_form),
         "live_position": request.live_position,
         "received_at_ms": request.received_at_ms,
         "is_session_unavailable": request.is_session_unavailable,
@@ -67,7 +72,7 @@ def render_page(
         base_context["unread_messages"] = had_unread_chats(request)
         base_context["moderates"] = context.get("moderates", was_moderator(request))
         base_context["administers"] = was_administrator(request)
-        base_context["visitor_field"] = format_html(_VISITOR_FIELD, request.visitor.id)
+        base_context["page_fields"] += format_html(_HIDDEN_FIELD, "visitor", request.visitor.id)
         if not is_partial(request):
             base_context["unread"] = _count_unread(request)
             base_context["email_reminder"] = _find_email_reminder(request)

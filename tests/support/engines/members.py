@@ -5,6 +5,7 @@ from collections.abc import Callable
 
 import httpx
 
+from deploy.local.pages import FromPage
 from tests.support.engines.launching import WAIT_SECONDS
 from tests.support.visitors.browsing import PASSWORD
 
@@ -15,7 +16,9 @@ class Member:
     def __init__(self, site: str, prefix: str) -> None:
         self.username = f"{prefix}{secrets.token_hex(5)}"
         self.email = f"{self.username}@example.com"
-        self.http = httpx.Client(base_url=site, timeout=WAIT_SECONDS, trust_env=False)
+        self.http = httpx.Client(
+            base_url=site, timeout=WAIT_SECONDS, trust_env=False, auth=FromPage()
+        )
         self.submit("/signup", username=self.username, email=self.email, password=PASSWORD)
 
     def submit(self, path: str, **fields: str) -> None:

@@ -10,6 +10,7 @@ import httpx
 from websocket import create_connection as connect
 
 from deploy.local.conditions import wait_until
+from deploy.local.pages import FromPage
 from tests.support.factories import RegistrationFactory
 from tests.support.features.people import expect
 from tests.support.visitors.uploading import noise
@@ -33,7 +34,7 @@ def log_in(base_url: str) -> str:
     app, identity = register_app(base_url), RegistrationFactory()
     query = {"response_type": "code", "scope": "read write"}
     query |= {name: app[name] for name in ("client_id", "redirect_uri")}
-    with httpx.Client(base_url=base_url, timeout=30) as browser:
+    with httpx.Client(base_url=base_url, timeout=30, auth=FromPage()) as browser:
         expect(200, browser.post("/users/register", json=identity))
         browser.post("/login", data={name: identity[name] for name in ("email", "password")})
         allowed = browser.post("/oauth/authorize", params=query, data={"allow": ""})

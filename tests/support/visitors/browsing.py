@@ -3,14 +3,24 @@
 import secrets
 from collections.abc import Callable
 from dataclasses import dataclass
+from typing import Any
+from urllib.parse import urljoin
 
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import APIResponse, Locator, Page, expect
 
 from accounts.auth import demo_password
+from deploy.local.pages import read_version_header
 
 PASSWORD = "pass1234"
 # Below a short feed, Home shows the site's newest tweets. Other tests may have used the same words.
 TWEET = "article.tweet:not(#others *)"
+
+
+def post_form(page: Page, url: str, **options: Any) -> APIResponse:
+    """Posts a form with the page's cookies and the site's version, without leaving the page."""
+    help_page = page.request.get(urljoin(url, "/help"))
+    headers = read_version_header(help_page.text()) | options.pop("headers", {})
+    return page.request.post(url, headers=headers, **options)
 
 
 @dataclass
@@ -27,7 +37,7 @@ class Visitor:
             "email": f"{self.username}@example.com",
             "password": PASSWORD,
         }
-        response = self.page.request.post("/signup", form=form, max_redirects=0)
+        response = post_form(self.page, "/signup", form=form, max_redirects=0)
         assert response.headers.get("location") == "/welcome", response.text()
         return self
 
@@ -50,7 +60,7 @@ class Visitor:
         """Logs in as a demo user by posting the form, without loading a page."""
         self.username = username
         form = {"email": demo_password.email_of(username), "password": demo_password.PASSWORD}
-        response = self.page.request.post("/login", form=form, max_redirects=0)
+        response = post_form(self.page, "/login", form=form, max_redirects=0)
         assert response.headers.get("location") == "/home", response.text()
         return self
 

@@ -7,14 +7,15 @@ import { startGrowing } from "./growing.js";
 import { gettext } from "./i18n.js";
 import { startLive } from "./live.js";
 import { startMarks } from "./marks.js";
+import { startRequests } from "./requests.js";
 import { startRestoring } from "./restore.js";
 import { startThreads } from "./threads.js";
 import { startTimes } from "./times.js";
 import { toast } from "./toast.js";
 
 const features = [
-  startLogOutCleanup, startRestoring, startTimes, startMarks, startAutosaves, startDialog, startForms, startMenus,
-  startNavigation, startThreads, startGalleries, startGrowing, startOnDemand, startKeys, startLive, startPush,
+  startLogOutCleanup, startRequests, startRestoring, startTimes, startMarks, startAutosaves, startDialog, startForms,
+  startMenus, startNavigation, startThreads, startGalleries, startGrowing, startOnDemand, startKeys, startLive, startPush,
 ];
 
 for (const start of features) {

@@ -1,9 +1,10 @@
 // Changes the tweets that are edited, deleted or hidden while the page is open.
 import { gettext } from "./i18n.js";
+import { request } from "./requests.js";
 import { showTimes } from "./times.js";
 
 export async function showEdit(id, filtered) {
-  const response = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } });
+  const response = await request(`/t/${id}`);
   if (response.status === 404) for (const tweet of document.querySelectorAll(`.tweet[data-id="${id}"]`)) hide(tweet, gettext("This post is unavailable."));
   if (!response.ok) return;
   const card = new DOMParser().parseFromString(await response.text(), "text/html");

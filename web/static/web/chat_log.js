@@ -1,6 +1,7 @@
 // The messages of the open chat. The list has no gaps between the oldest loaded message and the newest.
 import { gettext } from "./i18n.js";
 import { outbox, timeoutSignal } from "./outbox.js";
+import { request } from "./requests.js";
 import { toast } from "./toast.js";
 import { askUnreadChats, handlers } from "./updates.js";
 
@@ -31,7 +32,7 @@ const enqueue = (job) => (queue = queue.catch(() => {}).then(job));
 
 async function fetchPage(cursor) {
   const query = new URLSearchParams({ ...(cursor && { cursor }), reveal: [...revealedIds].slice(-100) });
-  const response = await fetch(`${url}?${query}`, { headers: { "HX-Request": "true" }, signal: timeoutSignal() });
+  const response = await request(`${url}?${query}`, { signal: timeoutSignal() });
   const { emptyUrl = url } = byId("chat-bar").dataset;
   if (response.status === 404 && url !== emptyUrl) {
     url = emptyUrl; // deleting a chat's only message deletes the chat, so load the empty chat instead

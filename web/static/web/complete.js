@@ -1,5 +1,6 @@
 // Suggests users after "@", hashtags after "#" and emoji after ":" while the user types. The field keeps the focus.
 import { gettext, ngettext } from "./i18n.js";
+import { request } from "./requests.js";
 
 const MENTION_PATTERN = /(?:^|[^\w@＠#＃/&!$%*\p{sc=Latin}])([@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.@-]{0,49})$/u;
 const HASHTAG_PATTERN = /(?:^|[^\w@＠#＃/&\p{sc=Latin}])([#＃][\p{L}\p{N}_][\p{L}\p{N}\p{M}_]{0,99})$/u;
@@ -73,7 +74,7 @@ export function startCompleting(field, lastInput) {
     const { signal } = controller;
     const query = word.replace(/[！-～]/g, (character) => character.normalize("NFKC")); // Japanese keyboards write "＠ａ"
     const url = `/complete?text=${encodeURIComponent(query)}`;
-    const response = await fetch(url, { headers: { "HX-Request": "true" }, signal });
+    const response = await request(url, { signal });
     const html = response.ok ? await response.text() : "";
     if (signal.aborted || wordAtCaret() !== word) return;
     queriedWord = word;

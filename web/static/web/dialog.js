@@ -1,6 +1,7 @@
 // The dialog, which shows a form above the page. It has an entry in the history, so Back closes it.
 import { gettext } from "./i18n.js";
 import { readReason } from "./reasons.js";
+import { OUTDATED_STATUS, request } from "./requests.js";
 import { toast } from "./toast.js";
 
 const CLOSE_LABEL = gettext("Close");
@@ -52,14 +53,14 @@ async function openDialog(url) {
 
   const composer = import("./composer.js").catch(() => {}); // pages without a composer don't load it
   const forms = import("./dialog_forms.js").catch(() => {});
-  const response = await fetch(url, { headers: { "HX-Request": "true" }, signal }).catch(() => {});
+  const response = await request(url, { signal }).catch(() => {});
   const html = await response?.text().catch(() => {});
   const isReady = (await forms) && (!html?.includes('class="counter"') || (await composer));
   if (signal.aborted) return;
   if (html && isReady && response.ok && !response.redirected) return fill(html, earlyField);
   await closeDialog();
   if (html === undefined) return toast(gettext("You seem to be offline. Try again."), { role: "alert" });
-  if (response.ok || response.status === 401) return location.assign(url);
+  if (response.ok || [401, OUTDATED_STATUS].includes(response.status)) return location.assign(url);
   toast(readReason(response), { role: "alert" });
 }
 

@@ -1,4 +1,6 @@
 // The server measures words that may hold a link, a handle or an emoji, so its rules are not repeated here.
+import { request } from "./requests.js";
+
 const SINGLE_WEIGHT_PATTERN = /[\0-\u10ff\u2000-\u200d\u2010-\u201f\u2032-\u2037]/u;
 const EMOJI_PATTERN = /\p{Extended_Pictographic}|\p{Regional_Indicator}|\u20e3/u;
 const POSSIBLE_LINK_PATTERN = /[^.]\.\p{L}|:\/\/|.@\d/u;
@@ -28,7 +30,7 @@ export async function askLengths(text) {
   const words = split(text).filter((word) => !exactLengths.has(word) && (POSSIBLE_LINK_PATTERN.test(word) || EMOJI_PATTERN.test(word)));
   if (!words.length || text.length > MAX_REQUEST_LENGTH || !navigator.onLine) return;
   const body = new URLSearchParams({ words: words.join(" ") });
-  const response = await fetch("/compose/lengths", { method: "POST", headers: { "HX-Request": "true" }, body });
+  const response = await request("/compose/lengths", { method: "POST", body });
   const { lengths } = await response.json();
   words.forEach((word, index) => exactLengths.set(word, lengths[index]));
 }

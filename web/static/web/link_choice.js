@@ -2,6 +2,7 @@
 // because they may be single-use or meant for a direct message.
 import { gettext } from "./i18n.js";
 import { addFullStop, readReason } from "./reasons.js";
+import { request } from "./requests.js";
 
 const POLL_MS = 1000;
 const MAX_ATTEMPTS = 40;
@@ -23,8 +24,7 @@ export function startLinkChoice(form) {
     const query = (currentQuery = { content: readLinks() });
     result.textContent = gettext("Fetching the page…");
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      const request = { method: "POST", headers: { "HX-Request": "true" }, body: new URLSearchParams(query) };
-      const response = await fetch("/compose/preview", request).catch(() => {});
+      const response = await request("/compose/preview", { method: "POST", body: new URLSearchParams(query) }).catch(() => {});
       const html = await response?.text();
       if (currentQuery !== query) return;
       if (response?.status === 200) return (result.innerHTML = html);

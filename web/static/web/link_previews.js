@@ -1,4 +1,6 @@
 // Adds and removes link previews on an open page, without moving what the reader is looking at.
+import { request } from "./requests.js";
+
 const tweetsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"]`);
 const PREVIEW_SELECTOR = ":not(.quoted) > .link-preview";
 const observers = new WeakMap(); // the observer of each tweet with a pending change
@@ -32,7 +34,7 @@ function replacePreview(tweet, newCard) {
 export async function showPreview(id, preview) {
   let newCard;
   if (preview) {
-    const response = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } }).catch(() => {});
+    const response = await request(`/t/${id}`).catch(() => {});
     if (!response?.ok) return;
     newCard = new DOMParser().parseFromString(await response.text(), "text/html").querySelector(".tweet");
   }

@@ -1,4 +1,5 @@
 // The connection to live updates. Each page has one, which resumes after an interruption.
+import { pageHeaders, request } from "./requests.js";
 import { replyTopics } from "./threads.js";
 import { countUnread, handlers, startUpdates, topic, topics, watched } from "./updates.js";
 
@@ -16,7 +17,6 @@ let watchedJson = "";
 let replies = []; // the subscriptions to replies of replies
 let isRefused = false; // a reply is gone, so the page subscribes only to its own tweet
 
-const visitorHeaders = JSON.parse(document.body.getAttribute("hx-headers") || "{}");
 const isOpen = () => socket?.readyState === WebSocket.OPEN;
 
 // Returns whether the page already shows the event. Updates resume from the previous page's last event.
@@ -28,7 +28,7 @@ function isOnPage({ event, id, to }) {
 }
 
 async function connect() {
-  const response = await fetch("/ticket", { method: "POST", headers: { ...visitorHeaders, "HX-Request": "true" } });
+  const response = await request("/ticket", { method: "POST" });
   if (response.status === 204 || response.status === 401) return; // no live updates here, or signed out
   if (!response.ok) throw new Error(`no ticket: ${response.status}`);
   const { ticket } = await response.json();
@@ -99,7 +99,7 @@ function watch() {
 // Lets the next page resume its live updates after this page's last event.
 export function tellNextPage() {
   const { number } = document.getElementById("unread").dataset;
-  const value = [visitorHeaders["X-Visitor"], number, page.position].join(".");
+  const value = [pageHeaders["X-Visitor"], number, page.position].join(".");
   if (isOpen()) document.cookie = `live=${value}; path=/; max-age=5; samesite=lax`;
 }
 

@@ -1,4 +1,5 @@
 // Puts new replies below their parents on a thread's page.
+import { request } from "./requests.js";
 import { conversation, find, parse } from "./threads.js";
 
 const createDiv = (className) => Object.assign(document.createElement("div"), { className });
@@ -39,7 +40,7 @@ export function showOwnReply(card) {
 // Focuses the first new reply. Skips deleted replies, and rejects if a reply fails to load.
 export async function showReplies(ids) {
   const load = async (id) => {
-    const response = await fetch(`/t/${id}?thread=1`, { headers: { "HX-Request": "true" } });
+    const response = await request(`/t/${id}?thread=1`);
     if (!response.ok && response.status !== 404) throw new Error(`no reply: ${response.status}`);
     return response.text();
   };

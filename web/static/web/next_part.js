@@ -4,6 +4,7 @@ import { uploadsOf } from "./attachments.js";
 import { dropAutosave, hasAutosave, writeAutosave } from "./autosave.js";
 import { gettext, language } from "./i18n.js";
 import { readReason } from "./reasons.js";
+import { request } from "./requests.js";
 import { toast } from "./toast.js";
 
 // Rejects if the draft's page at `url` can't be loaded.
@@ -64,8 +65,7 @@ async function save(form) {
   if (hasUploadIn("failed")) return gettext("Your last part is not in the draft: an upload has failed");
   const body = new FormData(form); // ten descriptions can exceed the size of a plain form
   body.set("do", "save");
-  const request = { method: "POST", headers: { "HX-Request": "true" }, body };
-  const response = await fetch(form.getAttribute("action"), request).catch(() => {});
+  const response = await request(form.getAttribute("action"), { method: "POST", body }).catch(() => {});
   if (response?.ok) return dropAutosave(autosave);
   if (!response) return gettext("Your last part is not in the draft: you seem to be offline");
   const reason = readReason(response, "");

@@ -3,6 +3,7 @@
 import { dropAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
 import { gettext } from "./i18n.js";
 import { addFullStop, describeRetry, readReason } from "./reasons.js";
+import { OUTDATED_STATUS, request } from "./requests.js";
 import { toast } from "./toast.js";
 import { Upload } from "./uploads.js";
 
@@ -88,9 +89,8 @@ async function post({ key, to, content, pictures: attachments, sensitive }) {
     body.append("media_id", uploadOf(attachment).media.id);
     body.append("media_alt", attachment.alt);
   }
-  const headers = { "HX-Request": "true", "X-Visitor": document.forms.act.elements.visitor.value };
   try {
-    const response = await fetch("/messages/send", { method: "POST", headers, body, signal: timeoutSignal() });
+    const response = await request("/messages/send", { method: "POST", body, signal: timeoutSignal() });
     const reason = readReason(response, gettext("That did not work."));
     const { id } = response.ok ? await response.json() : {};
     return { status: response.status, id, reason, retryAfter: Number(response.headers.get("Retry-After")) };
@@ -112,7 +112,7 @@ async function attempt(message, failures) {
   if (failedUpload) return refuse(message, failedUpload.note);
   if (Date.now() - message.queuedAt > MAX_AGE_MS) return refuse(message, gettext("It has waited for over an hour."));
   const { status, id, reason, retryAfter } = await post(message);
-  const isTemporary = !status || status === 429 || status >= 500;
+  const isTemporary = !status || status === 429 || status === OUTDATED_STATUS || status >= 500;
   outbox.isSignedOut = status === SIGNED_OUT_STATUS;
   outbox.note = isTemporary ? describeRetry(status) : "";
   if (isTemporary || outbox.isSignedOut) {

@@ -1,6 +1,7 @@
 // Uploads an import file and shows a progress bar. If the server rejects the file, it remains selected in the form.
 import { gettext } from "./i18n.js";
 import { addFullStop, readReason } from "./reasons.js";
+import { pageHeaders } from "./requests.js";
 import { toast } from "./toast.js";
 
 const form = document.forms.import;
@@ -50,7 +51,7 @@ form.addEventListener("submit", (event) => {
   const xhr = new XMLHttpRequest(); // `fetch` cannot report upload progress
   xhr.open("POST", form.action);
   xhr.responseType = "document";
-  xhr.setRequestHeader("HX-Request", "true");
+  for (const header of Object.entries(pageHeaders)) xhr.setRequestHeader(...header);
   xhr.upload.onprogress = ({ loaded, total }) => (bar.value = loaded / total);
   xhr.onload = xhr.onerror = finish;
   xhr.onabort = () => setBusy(false);

@@ -1,6 +1,7 @@
 // Asks the browser for a passkey, and sends its response in the form's field `passkey`.
 import { gettext } from "./i18n.js";
 import { readReason } from "./reasons.js";
+import { request } from "./requests.js";
 
 const OPTIONS_URLS = { use: "/login/passkey", add: "/settings/security/passkeys/options" };
 const RESPONSE_FIELDS = ["clientDataJSON", "attestationObject", "authenticatorData", "signature"];
@@ -34,7 +35,7 @@ function serialize({ id, type, response }) {
 // Returns null if the visitor must first repeat the log-in.
 async function fetchOptions(form, action) {
   const body = action === "add" ? new URLSearchParams(new FormData(form)) : undefined;
-  const response = await fetch(OPTIONS_URLS[action], { method: "POST", headers: { "HX-Request": "true" }, body });
+  const response = await request(OPTIONS_URLS[action], { method: "POST", body });
   if (response.headers.has("X-Location") || response.status === 401) {
     location.assign(response.headers.get("X-Location") ?? location.href);
     return null;

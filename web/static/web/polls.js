@@ -1,5 +1,6 @@
 // Live updates of polls. New numbers change in place, so ticked boxes stay ticked.
 import { ngettext } from "./i18n.js";
+import { request } from "./requests.js";
 
 const pollsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"] [data-poll="${id}"]`);
 
@@ -15,7 +16,7 @@ function updateCounts(element, { options, num_voters }) {
 }
 
 async function reload(id) {
-  const response = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } }).catch(() => {});
+  const response = await request(`/t/${id}`).catch(() => {});
   if (!response?.ok) return;
   const poll = new DOMParser().parseFromString(await response.text(), "text/html").querySelector(`[data-poll="${id}"]`);
   for (const element of poll ? pollsOf(id) : []) window.htmx.swap(element, poll.outerHTML, { swapStyle: "outerHTML" });

@@ -1,5 +1,7 @@
 // This browser's push subscription. Pages load the module only where push is on, or in an installed app.
 // Stores who subscribed, the site's public VAPID key, and the notifications that they chose.
+import { request } from "./requests.js";
+
 const SETTINGS_KEY = "push"; // in localStorage
 const RENEWED_AT_KEY = "pushRenewedAt"; // in sessionStorage
 const DAY_MS = 24 * 3600 * 1000;
@@ -56,7 +58,6 @@ export async function keepAlive() {
 
   const body = new URLSearchParams(await subscribe(settings.key));
   for (const choice of settings.choices) body.append("choice", choice);
-  const headers = { "HX-Request": "true", ...JSON.parse(document.body.getAttribute("hx-headers")) };
-  const response = await fetch("/settings/notifications/renew", { method: "POST", headers, body });
+  const response = await request("/settings/notifications/renew", { method: "POST", body });
   if (response.status < 500) sessionStorage.setItem(RENEWED_AT_KEY, String(Date.now()));
 }

@@ -1,16 +1,17 @@
 // "Back" shows a list as the user left it, even if the browser did not cache the page.
 // Buttons that were pressed since then show their new state.
 import { language } from "./i18n.js";
+import { version } from "./requests.js";
 
 const MAX_HTML_LENGTH = 2_000_000; // characters
 const MAX_SAVED_BUTTONS = 50;
-const PRESSED_KEY = `pressed ${language}`;
+const PRESSED_KEY = `pressed ${version} ${language}`;
 
 let firstPosition; // Home resumes from here, so that it offers the waiting tweets again
 
 const feed = () => document.getElementById("feed");
 // One URL shows either tab of a members-only site's Home.
-const key = () => `left ${language} ${document.body.dataset.visitor || ""} ${location.pathname}${location.search}${feed()?.dataset.tab || ""}`;
+const key = () => `left ${version} ${language} ${document.body.dataset.visitor || ""} ${location.pathname}${location.search}${feed()?.dataset.tab || ""}`;
 const read = (name) => JSON.parse(sessionStorage.getItem(name) || "null");
 
 function write(name, value) {

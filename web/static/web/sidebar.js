@@ -3,11 +3,13 @@
 const panels = document.getElementById("panels");
 const visitor = document.body.dataset.visitor || "";
 const { lang } = document.documentElement;
+const { "X-Page-Version": version } = JSON.parse(document.body.getAttribute("hx-headers")); // an import would delay the paint
 
 function read() {
   try {
     const cache = JSON.parse(localStorage.getItem("panels"));
-    return [visitor, ""].includes(cache.visitor) && cache.lang === lang ? cache : {}; // suggestions are personal
+    const isOwn = [visitor, ""].includes(cache.visitor); // suggestions are personal
+    return isOwn && cache.lang === lang && cache.version === version ? cache : {};
   } catch {
     return {}; // nothing is cached, or storage is turned off
   }
@@ -15,7 +17,7 @@ function read() {
 
 function save(html, at = Date.now()) {
   try {
-    localStorage.setItem("panels", JSON.stringify({ visitor, lang, html, at }));
+    localStorage.setItem("panels", JSON.stringify({ visitor, lang, version, html, at }));
   } catch {
     // Storage is full or turned off: the next page waits for its panels.
   }

@@ -2,6 +2,7 @@
 import { startCompleting } from "./complete.js";
 import { gettext } from "./i18n.js";
 import { addFullStop, readReason } from "./reasons.js";
+import { request } from "./requests.js";
 
 export function startToLine(form) {
   const { content, to_names: namesField, visibility } = form.elements;
@@ -18,7 +19,7 @@ export function startToLine(form) {
   async function moveNames(field, name) {
     const { value } = field;
     const body = new URLSearchParams({ [name]: value, answered: line.dataset.answered });
-    const response = await fetch("/compose/recipients", { method: "POST", headers: { "HX-Request": "true" }, body }).catch(() => {});
+    const response = await request("/compose/recipients", { method: "POST", body }).catch(() => {});
     if (!field.value.startsWith(value) || !isMessage() || content.readOnly) return "";
     if (!response?.ok) {
       setAlert(addFullStop(readReason(response)), "error");

@@ -1,6 +1,7 @@
 // Changes the page when live events arrive. Nothing moves while the user reads: new tweets wait behind a button,
 // and a tweet that is gone leaves its place empty.
 import { gettext } from "./i18n.js";
+import { request } from "./requests.js";
 
 const MAX_WATCHED_TWEETS = 100;
 
@@ -23,14 +24,14 @@ function showUnread(number) {
 }
 
 export async function countUnread() {
-  const response = await fetch("/notifications/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
+  const response = await request("/notifications/unread").catch(() => {});
   if (response?.ok) showUnread((await response.json()).unread);
   refreshChats(); // events may have been missed
 }
 
 // Renews the cookie from which pages show the badge of Messages.
 export async function askUnreadChats() {
-  const response = await fetch("/messages/unread", { headers: { "HX-Request": "true" } }).catch(() => {});
+  const response = await request("/messages/unread").catch(() => {});
   if (!response?.ok) return;
   document.getElementById("unread-messages").hidden = !(await response.json()).unread;
   document.cookie = `chats_asked=${document.body.dataset.visitor}; path=/; max-age=60; samesite=lax`;

@@ -1,6 +1,7 @@
 // Uploads files to the server.
 import { gettext } from "./i18n.js";
 import { addFullStop, describeRetry, readReason } from "./reasons.js";
+import { pageHeaders, reloadIfOutdated } from "./requests.js";
 
 const UPLOAD_URL = "/compose/media";
 const TEMPORARY_STATUSES = [0, 429, 502, 503, 504]; // 0: no connection
@@ -88,10 +89,10 @@ export class Upload extends EventTarget {
     const xhr = (this.#xhr = new XMLHttpRequest());
     xhr.open(method, url);
     xhr.responseType = "json";
-    xhr.setRequestHeader("HX-Request", "true");
-    xhr.setRequestHeader("X-Visitor", document.forms.act.elements.visitor.value);
+    for (const header of Object.entries(pageHeaders)) xhr.setRequestHeader(...header);
     xhr.upload.onprogress = ({ loaded, total }) => this.update({ note: gettext("Uploading…"), progress: loaded / total });
     xhr.upload.onload = () => this.update({ note: gettext("Processing…") });
+    xhr.onload = () => reloadIfOutdated(xhr);
     xhr.send(body);
     return new Promise((resolve) => (xhr.onloadend = () => resolve(xhr)));
   }

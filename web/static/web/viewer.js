@@ -3,6 +3,7 @@
 import { closeDialog, showDialog } from "./dialog.js";
 import { renewCard } from "./gallery.js";
 import { gettext } from "./i18n.js";
+import { request } from "./requests.js";
 import { showTimes } from "./times.js";
 
 const LABELS = {
@@ -59,7 +60,7 @@ function isOutsideImage({ target: image, offsetX, offsetY }) {
 
 // Resolves to undefined if the tweet is gone, or the browser is offline.
 async function fetchCard(id) {
-  const response = await fetch(`/t/${id}`, { headers: { "HX-Request": "true" } }).catch(() => {});
+  const response = await request(`/t/${id}`).catch(() => {});
   const html = response?.ok && (await response.text().catch(() => {}));
   if (html) return new DOMParser().parseFromString(html, "text/html").querySelector("article.tweet");
 }

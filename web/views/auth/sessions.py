@@ -14,6 +14,7 @@ from common.tokens.suspension import SUSPENDED_MESSAGE
 from hydration.shapes import Json
 from web.forms.factors import find_passkey_host, read_proof
 from web.identities import may_be_linked
+from web.outdated_pages import takes_any_version
 from web.pages.decorators import page
 from web.pages.errors import errors_by_field
 from web.pages.redirects import redirect_within_site
@@ -123,6 +124,7 @@ def forgot(request: Request) -> HttpResponse:
     return redirect("/forgot?sent=1")
 
 
+@takes_any_version  # a member may leave a shared computer without reading the response
 @page
 def log_out(request: Request) -> HttpResponse:
     is_linked = may_be_linked()

@@ -13,6 +13,7 @@ from common.errors import Invalid, Malformed
 from common.site.members_only import require_members_only
 from common.tokens.unsubscribe_links import BROADCASTS
 from notifications import operations as notifications
+from web.outdated_pages import takes_any_version
 from web.pages.decorators import page, signed_in
 from web.pages.rendering import render_page
 from web.visitors import Request
@@ -35,6 +36,7 @@ def save_for_broadcasts(request: Request) -> HttpResponse:
 
 
 @csrf_exempt
+@takes_any_version
 @page
 def unsubscribe(request: Request) -> HttpResponse:
     """Stops the mail on a POST, which may come from a mail provider (RFC 8058).

@@ -1,0 +1,35 @@
+// Each request names the page's version. After an upgrade the server refuses it, and the page reloads.
+export const OUTDATED_STATUS = 412;
+export const pageHeaders = { "HX-Request": "true", ...JSON.parse(document.body.getAttribute("hx-headers")) };
+export const version = pageHeaders["X-Page-Version"];
+
+let hasInput, isLeaving, timer;
+
+export const request = (url, options) => fetch(url, { ...options, headers: pageHeaders }).then(reloadIfOutdated);
+
+export function reloadIfOutdated(response) {
+  if (response.status === OUTDATED_STATUS) timer ||= setInterval(reloadIfIdle, 500);
+  return response;
+}
+
+// A form without an autosave stays until it is sent. The server then gives its text back.
+function reloadIfIdle() {
+  const isTyping = !document.hidden && document.querySelector("textarea:focus, input:focus")?.value;
+  if (isLeaving || hasInput || isTyping || document.querySelector("[data-irreplaceable], dialog[open], [data-state=working], .htmx-request")) return;
+  const key = `reloaded ${version}`; // prevents a loop
+  if (sessionStorage.getItem(key) && performance.getEntriesByType("navigation")[0]?.type === "reload") return;
+  sessionStorage.setItem(key, "true");
+  isLeaving = true;
+  location.reload();
+}
+
+export function startRequests() {
+  if (document.querySelector("[data-field]")) import("./returned_texts.js");
+  document.addEventListener("input", ({ target }) => (hasInput ||= !target.closest("[data-autosave], dialog")));
+  document.addEventListener("htmx:beforeOnLoad", ({ detail }) => (isLeaving ||= reloadIfOutdated(detail.xhr).getResponseHeader("HX-Redirect")));
+  window.addEventListener("pageshow", () => (isLeaving = false));
+  window.addEventListener("beforeunload", (event) => {
+    timer = clearInterval(timer); // a reload would cancel this navigation
+    if (isLeaving) event.stopImmediatePropagation(); // nothing is lost, so nothing warns
+  }, true);
+}
