@@ -31,8 +31,7 @@ def list_by_shown_name(
     """Returns a page, and the next page's cursor, which is a folded name, a slash and an id."""
     users = _select_listed(viewer_id).annotate(name=SHOWN_NAME)
     if cursor:
-        name, slash, id = cursor.rpartition("/")
-        name = name if slash else cursor  # a page of 0.6.0 sends a username
+        name, _, id = cursor.rpartition("/")
         users = users.filter(name__gte=name).exclude(name=name, id__lte=parse_id(id) or 0)
     rows = list(users.order_by("name", "id").values_list("name", "id")[: limit + 1])
     next_cursor = "{}/{}".format(*rows[limit - 1]) if len(rows) > limit else None

@@ -280,8 +280,7 @@ def test_the_copy_of_a_backup_is_verified_where_it_is(site: Site, tmp_path: Path
 
 
 @LONG
-def test_old_and_new_pages_have_their_files_after_an_upgrade(site: Site) -> None:
-    old = load_files(site.client, "/login")
+def test_pages_have_the_new_files_after_an_upgrade(site: Site) -> None:
     repository = site.server.folder / "repository"
     with (repository / "web/static/web/toast.js").open("a") as script:
         script.write("// new\n")
@@ -292,7 +291,6 @@ def test_old_and_new_pages_have_their_files_after_an_upgrade(site: Site) -> None
     new = load_files(site.client, "/login")
     assert any(file.text.endswith("// new\n") for file in new.values())
     assert {file.headers["Cache-Control"] for file in new.values()} == {A_YEAR}
-    assert [url for url in old if site.client.get(url).content != old[url].content] == []
 
 
 @LONG

@@ -315,8 +315,7 @@ def test_a_site_that_was_installed_without_docker_moves_in(site: Site) -> None:
 
 
 @LONG
-def test_old_and_new_pages_have_their_files_after_an_upgrade(site: Site) -> None:
-    old = load_files(site.client, "/login")
+def test_pages_have_the_new_files_after_an_upgrade(site: Site) -> None:
     with (site.host.repository / "web/static/web/toast.js").open("a") as script:
         script.write("// new\n")
     commit_all(site.host.repository)
@@ -326,4 +325,3 @@ def test_old_and_new_pages_have_their_files_after_an_upgrade(site: Site) -> None
     new = load_files(site.client, "/login")
     assert any(file.text.endswith("// new\n") for file in new.values())
     assert {file.headers["Cache-Control"] for file in new.values()} == {A_YEAR}
-    assert [url for url in old if site.client.get(url).content != old[url].content] == []

@@ -11,10 +11,6 @@ from tests.support.visitors.browsing import PASSWORD, OpenBrowser, Visitor, post
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 TEXT = "main [name=content]"
-STORE_PUSH_BY_NAME = """visitor => {
-  const { key, choices } = JSON.parse(localStorage.push);
-  localStorage.push = JSON.stringify({ visitor, key, choices });
-}"""
 
 
 def rename(visitor: Visitor) -> None:
@@ -44,26 +40,8 @@ def test_text_and_waiting_messages_outlast_a_new_name(open_browser: OpenBrowser)
     allow(alice, "ERR_FAILED")
 
 
-@pytest.mark.parametrize(("storage", "tab"), [("sessionStorage", ""), ("localStorage", " 123")])
-def test_text_that_is_stored_under_the_name_moves_to_the_id(
-    open_browser: OpenBrowser, storage: str, tab: str
-) -> None:
-    alice = open_browser().register().explore()
-    page, key = alice.page, f"draft {alice.username} new{tab}"
-    page.evaluate(f"key => {storage}[key] = JSON.stringify({{ content: 'Unfinished' }})", key)
-    page.reload()
-
-    rename(alice)
-    page.goto("/home")
-
-    expect(page.locator(TEXT)).to_have_value("Unfinished")
-    page.locator(TEXT).fill("")
-    assert "Unfinished" not in page.evaluate("JSON.stringify([localStorage, sessionStorage])")
-
-
 @pytest.mark.demo
-@pytest.mark.parametrize("is_stored_by_name", [False, True])
-def test_push_outlasts_a_new_name(open_browser: OpenBrowser, is_stored_by_name: bool) -> None:
+def test_push_outlasts_a_new_name(open_browser: OpenBrowser) -> None:
     alice = open_settings(open_browser, permissions=["notifications"])
     page = alice.page
 
@@ -75,8 +53,6 @@ def test_push_outlasts_a_new_name(open_browser: OpenBrowser, is_stored_by_name: 
 
     turn_on(page)
     page.goto("/home")
-    if is_stored_by_name:
-        page.evaluate(STORE_PUSH_BY_NAME, alice.username)
     load_and_renew()
 
     rename(alice)

@@ -12,6 +12,7 @@ import re
 import shutil
 from collections import defaultdict
 from collections.abc import Iterator
+from contextlib import suppress
 from functools import cached_property
 from pathlib import Path
 from typing import Any, cast
@@ -23,7 +24,6 @@ from django.utils.cache import get_conditional_response, set_response_etag
 from whitenoise.compress import Compressor
 from whitenoise.middleware import WhiteNoiseMiddleware
 
-MAX_VERSIONS = 3  # kept per folder, for pages that were opened before an upgrade
 _HASH_LENGTH = 12
 _HASH_PATTERN = re.compile(rf"\.[0-9a-f]{{{_HASH_LENGTH}}}(?=/|$)")
 _IGNORE_PATTERNS = [".*", "*~"]
@@ -125,14 +125,9 @@ class HashedStorage(StaticFilesStorage):
         staging.rename(target)
 
     def _prune(self, folder: str, current: str) -> None:
-        older_versions = [
-            path
-            for path in Path(self.location).glob(f"{folder}.*")
-            if path.name != current and _HASH_PATTERN.sub("", path.name) == folder
-        ]
-        older_versions.sort(key=lambda path: path.stat().st_mtime_ns, reverse=True)
-        for path in older_versions[MAX_VERSIONS - 1 :]:
-            shutil.rmtree(path)
+        for path in Path(self.location).glob(f"{folder}.*"):
+            if path.name != current and _HASH_PATTERN.sub("", path.name) == folder:
+                shutil.rmtree(path)
 
 
 class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
@@ -141,23 +136,15 @@ class StaticFiles(WhiteNoiseMiddleware):  # type: ignore[misc]
     FOREVER = 365 * 24 * 3600
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
-        """Serves a static file.
-
-        During an upgrade, a page may come from a process with another version. So if the URL has an
-        unknown hash, this process's version of the file is served, and cached for only a minute.
-        """
         path = request.path_info
-        for candidate in (path, _HASH_PATTERN.sub("", path, count=1)):
-            if file := self.files.get(candidate):
-                if not self.immutable_file_test("", candidate):
-                    if joined_response := self._serve_joined(candidate, request):
-                        return joined_response
-                    # `git pull` may have changed the file's size since it was listed.
-                    file = self.find_file(candidate) or file
-                try:
-                    return cast(HttpResponseBase, self.serve(file, request))
-                except FileNotFoundError:  # `collectstatic` has deleted it
-                    continue
+        if file := self.files.get(path):
+            if not self.immutable_file_test("", path):
+                if joined_response := self._serve_joined(path, request):
+                    return joined_response
+                # `git pull` may have changed the file's size since it was listed.
+                file = self.find_file(path) or file
+            with suppress(FileNotFoundError):  # `collectstatic` has deleted it
+                return cast(HttpResponseBase, self.serve(file, request))
         fallback = super().__call__ if self.autorefresh else self.get_response
         return cast(HttpResponseBase, fallback(request))
 

@@ -9,7 +9,7 @@ from django.core.management import call_command
 from django.http import HttpResponseBase, HttpResponseNotFound
 from django.test import RequestFactory
 
-from twitter_project.server.static_files import MAX_VERSIONS, HashedStorage, StaticFiles
+from twitter_project.server.static_files import HashedStorage, StaticFiles
 
 APP = 'import "./dialog.js";\n//# sourceMappingURL=missing.map\n' + "// padding\n" * 100
 A_YEAR = "max-age=31536000, public, immutable"
@@ -58,13 +58,13 @@ def test_a_file_has_a_hashed_name_is_compressed_and_is_cached_for_a_year() -> No
     assert get(url.replace("app.js", "dialog.js"))[0]["Cache-Control"] == A_YEAR
 
 
-def test_an_old_page_keeps_its_version_of_an_imported_module(sources: Path) -> None:
+def test_a_changed_import_replaces_the_folder(sources: Path) -> None:
     old = collect()
     (sources / "dialog.js").write_text("new")
 
     new = collect()
 
-    assert get(old.replace("app.js", "dialog.js"))[1] == b'import "./app.js";'
+    assert get(old)[0].status_code == 404
     assert get(new.replace("app.js", "dialog.js"))[1] == b"new"
 
 
@@ -79,22 +79,6 @@ def test_a_site_that_restarts_without_collectstatic_serves_its_new_files(
     response, content = get(HashedStorage().url("web/app.js"))
 
     assert (content, response["Cache-Control"]) == (b"new", A_MINUTE)
-
-
-def test_an_unknown_version_gets_the_current_file_for_a_minute() -> None:
-    response, content = get("/static/web.0123456789ab/app.js")
-
-    assert (content.decode(), response["Cache-Control"]) == (APP, A_MINUTE)
-    assert get("/static/web.0123456789ab/nothing.js")[0].status_code == 404
-
-
-def test_old_versions_are_deleted(sources: Path, settings) -> None:
-    for number in range(MAX_VERSIONS + 2):
-        (sources / "app.js").write_text(str(number))
-        url = collect()
-
-    assert len(list(settings.STATIC_ROOT.glob("web.*"))) == MAX_VERSIONS
-    assert get(url)[0]["Cache-Control"] == A_YEAR
 
 
 def test_files_are_collected_again_after_clear() -> None:
@@ -140,8 +124,8 @@ def test_a_style_sheet_contains_its_imports_in_order(is_collected: bool, caching
 
 
 @pytest.mark.usefixtures("sheets")
-@pytest.mark.parametrize("url", ["/static/web/page.css", "/static/web.0123456789ab/page.css"])
-def test_a_cached_style_sheet_is_valid_until_an_import_changes(sources: Path, url: str) -> None:
+def test_a_cached_style_sheet_is_valid_until_an_import_changes(sources: Path) -> None:
+    url = "/static/web/page.css"
     etag = get(url)[0]["ETag"]
     assert get(url, if_none_match=etag)[0].status_code == 304
 

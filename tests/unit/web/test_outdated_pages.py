@@ -242,6 +242,4 @@ def test_every_typed_text_is_given_back_except_these() -> None:
 
     secrets = {"password", "new_password", "code", "link"}
     numbers = {"after_days", "keep_from_likes"}
-    assert {name for name in names if not TEXT_FIELD_PATTERN.fullmatch(name)} == (
-        secrets | numbers
-    )
+    assert {name for name in names if not TEXT_FIELD_PATTERN.fullmatch(name)} == (secrets | numbers)

@@ -9,13 +9,12 @@ import { startLive } from "./live.js";
 import { startMarks } from "./marks.js";
 import { startRequests } from "./requests.js";
 import { startRestoring } from "./restore.js";
-import { startThreads } from "./threads.js";
 import { startTimes } from "./times.js";
 import { toast } from "./toast.js";
 
 const features = [
   startLogOutCleanup, startRequests, startRestoring, startTimes, startMarks, startAutosaves, startDialog, startForms,
-  startMenus, startNavigation, startThreads, startGalleries, startGrowing, startOnDemand, startKeys, startLive, startPush,
+  startMenus, startNavigation, startGalleries, startGrowing, startOnDemand, startKeys, startLive, startPush,
 ];
 
 for (const start of features) {
@@ -122,7 +121,7 @@ function startLogOutCleanup() {
 const DOUBLE_CLICK_MS = 300; // a click on text waits, because a double click selects a word
 const INTERACTIVE_SELECTOR = "a, button, summary, input, textarea, select, label, .gallery, .bubble, .menu, .warning:not([open])";
 
-// Opens a thread when its tweet is clicked, scrolls a thread to its tweet, and handles the back arrow.
+// Opens a thread when its tweet is clicked, and handles the back arrow.
 function startNavigation() {
   let openTimer, pointerType; // Safari's clicks lack the type
   document.addEventListener("pointerdown", (event) => {
@@ -143,8 +142,4 @@ function startNavigation() {
       history.back();
     }
   });
-  const isNewVisit = performance.getEntriesByType("navigation")[0]?.type === "navigate";
-  if (isNewVisit && !location.hash && document.querySelector("[data-above]")) {
-    document.getElementById("focus").scrollIntoView();
-  }
 }

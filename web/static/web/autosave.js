@@ -43,18 +43,7 @@ function leaseAutosaves(duration) {
   }
 }
 
-// Version 0.5.0 has the username in its keys. Its open tabs keep their autosaves.
-function moveToId(storage) {
-  for (const key of Object.keys(storage).filter((key) => key.startsWith(`draft ${document.body.dataset.visitor} `))) {
-    if (storage === localStorage && !isFree(key)) continue;
-    storage.setItem(key.replace(/^draft \S+ /, keyOf("")), storage.getItem(key));
-    storage.removeItem(key);
-  }
-}
-
 export function startAutosaves() {
-  moveToId(sessionStorage);
-  moveToId(localStorage);
   leaseAutosaves(LEASE_MS);
   window.addEventListener("pageshow", () => leaseAutosaves(LEASE_MS));
   window.addEventListener("pagehide", () => leaseAutosaves(0));

@@ -28,6 +28,6 @@ export function startForms() {
   });
   document.addEventListener("htmx:load", ({ target }) => {
     if (!target.matches?.("form.form")) return;
-    (target.querySelector("[aria-invalid]") || target.querySelector("[type=password], [name=reset_votes], textarea"))?.focus();
+    (target.querySelector("[aria-invalid]") || target.querySelector("[type=password], [name=votes], textarea"))?.focus();
   });
 }

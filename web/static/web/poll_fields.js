@@ -1,7 +1,7 @@
-// An autosave lists the values by position. Release 0.5.0 lacked these fields, so they come last.
-const NEWER_FIELDS = ".more-options *, [name=poll_shows_voters]";
+// Stored autosaves list the values by position, with these fields last.
+const LAST_FIELDS = ".more-options *, [name=poll_shows_voters]";
 const fieldsOf = (container) =>
-  [...container.querySelectorAll(".poll-fields [name]")].sort((a, b) => a.matches(NEWER_FIELDS) - b.matches(NEWER_FIELDS));
+  [...container.querySelectorAll(".poll-fields [name]")].sort((a, b) => a.matches(LAST_FIELDS) - b.matches(LAST_FIELDS));
 const propertyOf = (field) => (field.type === "checkbox" ? "checked" : "value");
 
 // Returns the values for the autosave, or undefined without a poll.

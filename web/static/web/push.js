@@ -6,7 +6,6 @@ const SETTINGS_KEY = "push"; // in localStorage
 const RENEWED_AT_KEY = "pushRenewedAt"; // in sessionStorage
 const DAY_MS = 24 * 3600 * 1000;
 
-const { visitor } = document.body.dataset;
 const visitorId = document.forms.act.elements.visitor?.value;
 
 export const hasPush = "serviceWorker" in navigator && "PushManager" in window && "Notification" in window;
@@ -28,7 +27,7 @@ export async function subscribe(key) {
 }
 
 export function remember(key, choices) {
-  localStorage.setItem(SETTINGS_KEY, JSON.stringify({ visitor, visitorId, key, choices }));
+  localStorage.setItem(SETTINGS_KEY, JSON.stringify({ visitorId, key, choices }));
 }
 
 // Unsubscribes and closes the open notifications, because somebody else may use this browser next.
@@ -49,11 +48,8 @@ export async function closeShown(path) {
 export async function keepAlive() {
   const settings = JSON.parse(localStorage.getItem(SETTINGS_KEY));
   if (!settings) return startWorker();
-  if (!visitor) return;
-  // Settings that version 0.5.0 has stored have only the username.
-  const isOwn = settings.visitorId ? settings.visitorId === visitorId : settings.visitor === visitor;
-  if (!isOwn || Notification.permission !== "granted") return forget();
-  remember(settings.key, settings.choices);
+  if (!visitorId) return;
+  if (settings.visitorId !== visitorId || Notification.permission !== "granted") return forget();
   if (Date.now() - Number(sessionStorage.getItem(RENEWED_AT_KEY)) < DAY_MS) return;
 
   const body = new URLSearchParams(await subscribe(settings.key));

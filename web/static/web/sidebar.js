@@ -3,7 +3,7 @@
 const panels = document.getElementById("panels");
 const visitor = document.body.dataset.visitor || "";
 const { lang } = document.documentElement;
-const { "X-Page-Version": version } = JSON.parse(document.body.getAttribute("hx-headers")); // an import would delay the paint
+const version = document.forms.act.elements.version.value;
 
 function read() {
   try {

@@ -8,10 +8,7 @@ from web.scripts import render_catalogue
 
 
 def catalogue(request: HttpRequest, code: str) -> HttpResponse:
-    """Serves a language's catalogue, which browsers keep for a year if the URL has its hash.
-
-    During an upgrade, a page may name the hash of another version.
-    """
+    """Serves a language's catalogue, which browsers keep for a year if the URL has its hash."""
     if not is_offered(code):
         raise Http404
     with translation.override(code):

@@ -56,7 +56,7 @@ def test_a_remote_vote_of_an_earlier_round_keeps_nothing(as_alice, bob, sign_in,
     assert count() == [0, 0]
 
 
-@pytest.mark.parametrize("earlier_answer", [{}, {"reset_votes": "yes"}])
+@pytest.mark.parametrize("earlier_answer", [{}, {"votes": "reset"}])
 def test_the_page_says_that_the_votes_stay(alice, visit, id, count, earlier_answer):
     browser, url = visit(alice), f"/@alice/{id}/edit"
 

@@ -32,12 +32,10 @@ def test_a_new_question_resets_the_votes_after_a_warning(
 
     assert "This change resets the poll. 1 person has voted" in warned.text
     assert ">Ban cats?</textarea>" in warned.text
-    assert (
-        '<input type="checkbox" name="reset_votes" value="yes" required autofocus>' in warned.text
-    )
+    assert '<input type="checkbox" name="votes" value="reset" required autofocus>' in warned.text
     assert (Tweet.objects.get().content, read_poll(Person(bob), id)["num_voters"]) == ("Cake?", 1)
 
-    client.post(f"{page}/edit", CAKE | {"content": "Ban cats?", "reset_votes": "yes"})
+    client.post(f"{page}/edit", CAKE | {"content": "Ban cats?", "votes": "reset"})
 
     assert Tweet.objects.get().content == "Ban cats?"
     assert read_poll(Person(bob), id)["num_voters"] == 0

@@ -30,7 +30,7 @@ def test_a_poll_is_posted_voted_in_and_edited(alice: User, bob: User, visit: Vis
     assert 'name="poll_2" value="Coffee"' in author.get(f"{page}/edit").text
     for second, voters in (("Coffee", 1), ("Milk", 0)):
         author.post(
-            f"{page}/edit", form | {"poll_2": second, "poll_expires_in": "", "reset_votes": "yes"}
+            f"{page}/edit", form | {"poll_2": second, "poll_expires_in": "", "votes": "reset"}
         )
         assert read_poll(Person(bob), id)["num_voters"] == voters
 

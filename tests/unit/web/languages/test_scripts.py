@@ -108,7 +108,7 @@ def test_a_stranger_keeps_the_catalogue_for_a_year(
 
 
 def test_the_url_of_another_version_is_not_kept(client: Client, generated_language: str) -> None:
-    assert client.get("/jsi18n/ru.js?v=older")["Cache-Control"] == "no-cache"
+    assert client.get("/jsi18n/ru.js?v=other")["Cache-Control"] == "no-cache"
 
 
 def test_a_language_that_is_not_offered_has_no_catalogue(client: Client) -> None:
