@@ -1,4 +1,4 @@
-// Each request names the page's version. After an upgrade the server refuses it, and the page reloads.
+// Each request names the page's version. An outdated page reloads.
 export const OUTDATED_STATUS = 412;
 export const pageHeaders = { "HX-Request": "true", ...JSON.parse(document.body.getAttribute("hx-headers")) };
 export const version = pageHeaders["X-Page-Version"];
@@ -12,7 +12,7 @@ export function reloadIfOutdated(response) {
   return response;
 }
 
-// A form without an autosave stays until it is sent. The server then gives its text back.
+// A form without an autosave stays until it is sent.
 function reloadIfIdle() {
   const isTyping = !document.hidden && document.querySelector("textarea:focus, input:focus")?.value;
   if (isLeaving || hasInput || isTyping || document.querySelector("[data-irreplaceable], dialog[open], [data-state=working], .htmx-request")) return;
@@ -24,7 +24,6 @@ function reloadIfIdle() {
 }
 
 export function startRequests() {
-  if (document.querySelector("[data-field]")) import("./returned_texts.js");
   document.addEventListener("input", ({ target }) => (hasInput ||= !target.closest("[data-autosave], dialog")));
   document.addEventListener("htmx:beforeOnLoad", ({ detail }) => (isLeaving ||= reloadIfOutdated(detail.xhr).getResponseHeader("HX-Redirect")));
   window.addEventListener("pageshow", () => (isLeaving = false));
