@@ -9,7 +9,7 @@ addEventListener("install", (event) => {
 });
 
 addEventListener("activate", (event) => {
-  // If a navigation preload fails, Firefox shows its own error page. The setting outlives the worker that made it.
+  // If a navigation preload fails, Firefox shows its own error page. A stored registration may have it on.
   event.waitUntil(Promise.all([registration.navigationPreload?.disable(), clients.claim()]));
 });
 

@@ -11,32 +11,22 @@ from web.visitors import Request
 
 
 def list_rows(tweet: Tweet, form: QueryDict) -> list[Json]:
-    """Returns the attachments of the edit form, as rows for attachments.html.
-
-    A form without the `lists_media` field can change alt texts, but not the list of attachments.
-    """
+    """Returns the attachments of the edit form, as rows for attachments.html."""
+    if not form:
+        return [dict(attachment) for attachment in tweet["media"]]
     current_by_id = {attachment["id"]: attachment for attachment in tweet["media"]}
-    attachments = uploading.list_attachments(form)
-    if "lists_media" not in form:
-        alts = {attachment["id"]: attachment["alt"] for attachment in attachments}
-        return [
-            attachment | {"alt": alts.get(id, attachment["alt"])}
-            for id, attachment in current_by_id.items()
-        ]
     return [
         (
             current_by_id.get(attachment["id"])
             or {"preview_url": uploading.find_preview_url(attachment["id"])}
         )
         | attachment
-        for attachment in _in_chosen_order(attachments, form)
+        for attachment in _in_chosen_order(uploading.list_attachments(form), form)
     ]
 
 
 def upload_rows(request: Request) -> uploading.UploadedFiles:
     """Uploads the edit form's files. The result's attachments are rows for attachments.html."""
-    if "lists_media" not in request.POST:
-        return uploading.UploadedFiles(attachments=[], errors=[])
     uploaded = uploading.upload_files(request)
     rows = [
         attachment | {"preview_url": uploading.find_preview_url(attachment["id"])}
@@ -47,8 +37,6 @@ def upload_rows(request: Request) -> uploading.UploadedFiles:
 
 def read_changes(request: Request, tweet: Tweet, rows: list[Json]) -> Json:
     """Returns the media arguments for `tweets.edit`, and saves the alt texts of new attachments."""
-    if "lists_media" not in request.POST:
-        return {}
     ids, current_ids = (
         [row["id"] for row in rows],
         [attachment["id"] for attachment in tweet["media"]],

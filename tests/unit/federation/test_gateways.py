@@ -56,7 +56,7 @@ def test_an_older_account_is_asked_once(fediverse, bob, visit, choice, status):
 def test_saving_the_settings_again_keeps_tweets_shared(fediverse, alice, visit, post):
     id = post()
 
-    visit(alice).post("/settings/privacy", {"federates": ["", "on"]})
+    visit(alice).post("/settings/privacy", {"federates": "on"})
 
     assert fediverse.get(tweet_uri(id)).status_code == 200
 

@@ -70,7 +70,7 @@ def test_the_page_has_the_switch(alice, bob, as_alice, post, visit):  # noqa: F8
     browser = visit(alice)
     assert 'name="searchable" checked' in browser.get(PRIVACY).text
 
-    browser.post(PRIVACY, {"searchable": [""]})
+    browser.post(PRIVACY)
     browser.post(PRIVACY, {})  # a page from before the upgrade
 
     assert 'name="searchable" checked' not in browser.get(PRIVACY).text

@@ -53,7 +53,7 @@ def test_an_edit_without_scripts_keeps_the_tenth_photo_last(as_alice, alice, vis
     id = as_alice.post("/tweet", {"media_ids": ids}).json()["tweet"]["id"]
     rows = {"media_id": ids, "media_alt": LONG_ALTS, "media_place": range(1, 11)}
 
-    visit(alice).post(f"/@alice/{id}/edit", {"content": "", "lists_media": "yes", **rows})
+    visit(alice).post(f"/@alice/{id}/edit", {"content": "", **rows})
 
     assert posted_alts() == LONG_ALTS
 

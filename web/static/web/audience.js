@@ -9,7 +9,6 @@ export function showAudience(form) {
 
 export function startAudience(form) {
   const [select, menu] = [form.elements.visibility, form.querySelector(".audiences")];
-  if (!menu) return;
   select.parentElement.hidden = true;
   menu.hidden = false;
   menu.addEventListener("toggle", () => menu.open && menu.lastElementChild.scrollIntoView({ block: "nearest" }));

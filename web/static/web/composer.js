@@ -9,7 +9,6 @@ import { askLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
 import { toast } from "./toast.js";
 
-const DEFAULT_LENGTH = 280;
 const DEBOUNCE_MS = 120;
 const AUTOSAVE_FIELDS = ["content", "visibility", "content_warning", "language", "key", "to_names", "reply_policy", "quote_policy"];
 const DIALOG_SUFFIX = "-dialog";
@@ -96,7 +95,7 @@ function isEmpty(form) {
 function updateCounter(form) {
   const textarea = form.elements.content;
   const counter = form.querySelector(".counter");
-  const numRemaining = isMessage(form) ? textarea.dataset.messageLength - [...textarea.value.trim()].length : (textarea.dataset.length ?? DEFAULT_LENGTH) - measure(textarea.value);
+  const numRemaining = isMessage(form) ? textarea.dataset.messageLength - [...textarea.value.trim()].length : textarea.dataset.length - measure(textarea.value);
   counter.textContent = String(numRemaining);
   counter.classList.toggle("over", numRemaining < 0);
   form.querySelector("button:not([type])").disabled = numRemaining < 0 || isEmpty(form) || textarea.readOnly;

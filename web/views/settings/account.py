@@ -5,6 +5,7 @@ from contextlib import suppress
 from functools import partial
 from itertools import zip_longest
 
+from django.conf import settings
 from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
@@ -105,22 +106,22 @@ def profile(request: Request) -> HttpResponse:
 @signed_in
 def privacy(request: Request) -> HttpResponse:
     if "from_home" in request.POST:  # Home asks only about sharing with other servers
-        decision: Json = {"federates": _read_switch(request, "federates")}
+        decision: Json = {"federates": bool(request.POST.get("federates"))}
         accounts.update_profile(**decision)
         messages.success(request, _("Your choice is saved."))
         return redirect("/home")
 
     def save() -> HttpResponse:
-        choices: Json = {"locked": "locked" in request.POST, **read_policies(request.POST)}
-        if "messages_from" in request.POST:
-            choices["messages_from"] = request.POST["messages_from"]
-        choices["hides_follows"] = _read_switch(request, "hides_follows")
-        if (is_searchable := _read_switch(request, "searchable")) is not None:
-            choices["hides_from_search"] = not is_searchable
-        choices["federates"] = _read_switch(request, "federates")
-        account = accounts.update_profile(**choices)["user"]
-        if (discoverable := _read_switch(request, "discoverable")) is not None:
-            accounts.update_preferences(discoverable=discoverable)
+        form = request.POST
+        choices: Json = {
+            "locked": "locked" in form,
+            "messages_from": form.get("messages_from"),
+            "hides_follows": "hides_follows" in form,
+            "hides_from_search": "searchable" not in form,
+            "federates": "federates" in form if settings.FEDERATES else None,
+        }
+        account = accounts.update_profile(**choices, **read_policies(form))["user"]
+        accounts.update_preferences(discoverable="discoverable" in form)
         messages.success(request, _("Your choice is saved."))
         response = redirect("/settings")
         remember_defaults(response, Defaults.of(account))
@@ -135,15 +136,6 @@ def privacy(request: Request) -> HttpResponse:
         discoverable=discoverable,
         policy_fields=render_policy_fields(user),
     )
-
-
-def _read_switch(request: Request, name: str) -> bool | None:
-    """Returns a checkbox's value, or None if the form is from a version without that checkbox.
-
-    An unticked checkbox is not missing, because a hidden input of the same name sends an empty
-    value.
-    """
-    return bool(request.POST[name]) if name in request.POST else None
 
 
 @signed_in

@@ -63,7 +63,6 @@ def test_a_form_without_scripts_adds_moves_and_removes_pictures(alice: User, vis
     client, page = visit(alice), f"/@alice/{Person(alice).post(media_ids=ids)}"
     form = {
         "content": "hello",
-        "lists_media": "yes",
         "media_id": ids,
         "media_alt": ["Lake", "Hill", "Wood"],
         "media_place": [1, 2, 1],
@@ -82,9 +81,7 @@ def test_a_form_without_scripts_adds_moves_and_removes_pictures(alice: User, vis
 def test_a_refused_form_keeps_its_new_picture(alice: User, visit: Visit) -> None:
     page, file = f"/@alice/{Person(alice).post()}", SimpleUploadedFile("photo.png", stripes("red"))
 
-    refused = visit(alice).post(
-        f"{page}/edit", {"content": "a" * 300, "lists_media": "yes", "file_1": file}
-    )
+    refused = visit(alice).post(f"{page}/edit", {"content": "a" * 300, "file_1": file})
 
     assert f'<img src="/media/files/{Media.objects.get().id}-' in refused.text
     assert not Tweet.objects.get().media

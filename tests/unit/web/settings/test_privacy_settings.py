@@ -10,7 +10,6 @@ from tweets import trending_tweets
 
 PRIVACY = "/settings/privacy"
 # A browser sends the hidden input, and then the checkbox if it is checked.
-ON, OFF = ["", "on"], [""]
 
 
 @pytest.mark.parametrize("kind", ["followers", "following"])
@@ -21,23 +20,12 @@ def test_a_hidden_list_says_why_it_is_empty(
     Person(bob).follow(Person(alice))
     browser = visit(alice)
 
-    browser.post(PRIVACY, {"hides_follows": ON})
+    browser.post(PRIVACY, {"hides_follows": "on"})
 
     page = Client().get(f"/@alice/{kind}").text
     assert ("@alice has chosen to hide this list." in page, "@bob" in page) == (True, False)
     assert "Nobody on this list can be shown." in Client().get(f"/@bob/{kind}").text
     assert "@bob" in browser.get(f"/@alice/{kind}").text
-
-
-def test_a_form_without_the_switches_leaves_them(visit: Visit, alice: User) -> None:
-    browser = visit(alice)
-    browser.post(PRIVACY, {"hides_follows": ON, "discoverable": ON})
-
-    browser.post(PRIVACY, {"locked": "on"})
-
-    page = browser.get(PRIVACY).text
-    assert 'name="hides_follows" checked' in page
-    assert 'name="discoverable" checked' in page
 
 
 def test_explore_has_the_trending_tweets_of_discoverable_users(
@@ -52,5 +40,5 @@ def test_explore_has_the_trending_tweets_of_discoverable_users(
 
     page = read_trending()
     assert ("Liked words" in page, "Unnoticed words" in page) == (True, False)
-    visit(alice).post(PRIVACY, {"discoverable": OFF})
+    visit(alice).post(PRIVACY)
     assert "No posts are trending" in read_trending()
