@@ -34,7 +34,7 @@ def box(page: Page) -> Locator:
 
 
 def said(page: Page) -> Locator:
-    return page.locator("#said .content")
+    return page.locator("#message-list .content")
 
 
 def say(page: Page, *texts: str) -> None:
@@ -51,7 +51,7 @@ def send(sender: Visitor, recipient: Visitor, *texts: str) -> None:
 
 
 def open_menu(page: Page, text: str) -> Locator:
-    bubble = page.locator("#said .bubble", has_text=text)
+    bubble = page.locator("#message-list .bubble", has_text=text)
     bubble.get_by_label("Options of this message").click()
     return bubble.locator(".menu > div")
 
@@ -170,7 +170,7 @@ def test_pictures_join_the_text_and_each_place_keeps_its_own(open_browser: OpenB
     say(page, "nice?")
 
     expect(said(page)).to_have_text(["look", "nice?"])
-    expect(page.locator("#said .bubble").first.locator(".gallery img")).to_have_count(3)
+    expect(page.locator("#message-list .bubble").first.locator(".gallery img")).to_have_count(3)
 
 
 @pytest.mark.long
@@ -189,7 +189,7 @@ def test_a_hidden_tab_catches_up_and_its_menus_are_in_reach(open_browser: OpenBr
     page.get_by_role("link", name="Earlier messages").click()
     expect(said(page)).to_have_text(texts)
     for text, edge in ((texts[10], "start"), (texts[-1], "end")):
-        page.locator("#said").get_by_text(text).evaluate(
+        page.locator("#message-list").get_by_text(text).evaluate(
             "(it, block) => it.scrollIntoView({ block })", edge
         )
         items = open_menu(page, text).locator("> *").all()
@@ -215,7 +215,7 @@ def test_likes_edits_and_deletions_show_on_both_pages(open_browser: OpenBrowser)
     for text in ("Hello", "by the sea"):
         open_menu(alice.page, text).get_by_role("link", name="Delete message").click()
         alice.page.locator("dialog").get_by_role("button", name="Delete").click()
-        expect(alice.page.locator("#said").get_by_text(text)).to_have_count(0)
+        expect(alice.page.locator("#message-list").get_by_text(text)).to_have_count(0)
         expect(alice.page.locator("main:focus-within")).to_be_attached()
     say(alice.page, "Again")
     for page in (alice.page, bob.page):

@@ -150,7 +150,7 @@ def share_photos(fay: Visitor, emil: Visitor) -> None:
     choose(form, *map(stripes, COLOURS))
     wait_until_ready(form, 10)
     press(fay.page, "Post")
-    expect(fay.page.locator(".focus .gallery img")).to_have_count(10)
+    expect(fay.page.locator(".main-tweet .gallery img")).to_have_count(10)
 
     emil.page.goto("/home")
     expect(emil.tweet("Our outing")).to_contain_text("+6")

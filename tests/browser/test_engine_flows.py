@@ -141,14 +141,14 @@ def test_a_chat_sends_and_receives(tab: Tab, alice: Member, bob: Member) -> None
     tab.wait(lambda: "Coffee at ten?" in bob.read(f"/messages/@{alice.username}"), "send")
     bob.send(alice, "Gladly")
 
-    tab.find("#said .bubble", text="Gladly")
+    tab.find("#message-list .bubble", text="Gladly")
     assert len(tab.list_visible(".bubble", text="Coffee at ten?")) == 1
 
 
 def test_the_menu_of_a_message_opens_on_a_press(tab: Tab, alice: Member, bob: Member) -> None:
     alice.send(bob, "Wrong chat")
     tab.go(f"/messages/@{bob.username}")
-    tab.find("#said .bubble", text="Wrong chat")
+    tab.find("#message-list .bubble", text="Wrong chat")
     assert tab.list_visible("a, button", name=re.compile("Delete message|Hide chat")) == []
 
     tab.press("Options of this message")

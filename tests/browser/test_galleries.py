@@ -72,7 +72,7 @@ def test_a_message_has_ten_photos_with_long_descriptions(
     box(page).fill("Our outing")
     press(form, "Send")
 
-    photos = page.locator("#said .gallery img")
+    photos = page.locator("#message-list .gallery img")
     expect(photos).to_have_count(10, timeout=30_000)
     expect(photos.last).to_have_attribute("alt", LONG_ALTS[-1])
     examine(alice, tmp_path / "chat")

@@ -240,7 +240,7 @@ def test_the_composers_own_page_leads_to_the_tweet(open_browser: OpenBrowser) ->
     page.get_by_label("What is happening?").fill("Written on a page of its own")
     page.get_by_role("button", name="Post", exact=True).click()
 
-    expect(page.locator(".tweet.focus", has_text="Written on a page")).to_be_visible()
+    expect(page.locator(".tweet.main-tweet", has_text="Written on a page")).to_be_visible()
 
 
 def test_a_draft_keeps_its_audience(open_browser: OpenBrowser) -> None:
@@ -266,11 +266,11 @@ def test_a_draft_keeps_its_audience(open_browser: OpenBrowser) -> None:
 def test_a_thread_opens_at_its_tweet_and_leads_back(open_browser: OpenBrowser) -> None:
     page = open_browser(viewport={"width": 390, "height": 700}).become("alice").page
     page.goto("/notifications?kinds=reply")
-    answer = page.locator(".said .content").first
+    answer = page.locator(".notified-tweet .content").first
     text = answer.inner_text()
     answer.click()
 
-    expect(page.locator(".tweet.focus", has_text=text)).to_be_in_viewport()
+    expect(page.locator(".tweet.main-tweet", has_text=text)).to_be_in_viewport()
     page.get_by_role("link", name="Back", exact=True).click()
     expect(page).to_have_url("/notifications?kinds=reply")
 
@@ -311,7 +311,7 @@ def test_a_tweet_of_many_lines_leaves_room_for_others(open_browser: OpenBrowser)
     assert box
     assert box["height"] < 700
     tweet.locator("a.when").click()
-    own = alice.page.locator(".tweet.focus").bounding_box()
+    own = alice.page.locator(".tweet.main-tweet").bounding_box()
     assert own
     assert own["height"] > 1500
 

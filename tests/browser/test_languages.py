@@ -223,7 +223,7 @@ def test_toasts_and_live_counts(reader: Reader, alice: Visitor, bob: Visitor) ->
     submit(bob, f"/t/{tweet_id}/like")
     post(bob, content="夜", reply=tweet_id)
     expect(page.locator("[data-word=like]")).to_have_text(translate("1 like"))
-    expect(page.locator(".fresh")).to_have_text(translate("1 new post"))
+    expect(page.locator(".new-items")).to_have_text(translate("1 new post"))
     reader.look("live counts")
     page.locator("[formaction$='/pin']").dispatch_event("click")
     reader.look_at_toast("Pinned to your profile")

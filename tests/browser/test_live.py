@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 HAS_NEWS = """async () => {
   const entry = performance.getEntriesByType("resource").find(it => it.name.includes("feed_news"));
-  return (await import(entry.name)).hasNews();
+  return (await import(entry.name)).hasNewTweets();
 }"""
 
 

@@ -135,7 +135,7 @@ def test_changes_below_the_reader_of_a_chat_move_nothing(alice: Visitor, bob: Vi
     expect(said(page).last).to_have_text("A new one")
     assert_stays(message, top)
 
-    newest_id = page.locator("#said .bubble").last.get_attribute("data-id")
+    newest_id = page.locator("#message-list .bubble").last.get_attribute("data-id")
     post(alice.page, f"/t/{newest_id}/like", next="/home")
     expect(page.get_by_role("link", name="Likes 1")).to_be_attached()
     assert_stays(message, top)
@@ -152,7 +152,7 @@ def test_earlier_messages_load_above_the_reader(alice: Visitor, bob: Visitor) ->
     bob.page.goto(url_of(alice))
     link = bob.page.get_by_role("link", name="Earlier messages")
     read(link)
-    message = bob.page.locator("#said").get_by_text(said(bob.page).first.inner_text())
+    message = bob.page.locator("#message-list").get_by_text(said(bob.page).first.inner_text())
     top = top_of(message)
 
     link.click()

@@ -33,7 +33,7 @@ def test_a_member_writes_to_another_server(
     page.get_by_text("Look them up").click()
     page.get_by_label("Message", exact=True).fill("Hello over there")
     page.get_by_role("button", name="Send", exact=True).click()
-    expect(page.locator("#said")).to_contain_text("Hello over there")
+    expect(page.locator("#message-list")).to_contain_text("Hello over there")
     expect(page.get_by_text("can read and keep")).to_be_visible()
     examine(alice, shots / "remote-chat")
     page.goto("/messages")

@@ -47,7 +47,7 @@ def test_a_conversation_grows_in_place(open_browser: OpenBrowser) -> None:
     expect(page.locator(f"#t{question} + .below .content")).to_have_text(
         ["never mind", "an answer"]
     )
-    expect(page.locator(".fresh")).to_be_hidden()
+    expect(page.locator(".new-items")).to_be_hidden()
 
 
 def test_keys_work_in_any_layout_and_name_the_text(open_browser: OpenBrowser) -> None:

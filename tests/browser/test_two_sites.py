@@ -47,7 +47,7 @@ class Member:
     def send(self, text: str) -> None:
         self.page.get_by_label("Message", exact=True).fill(text)
         self.page.get_by_role("button", name="Send", exact=True).click()
-        expect(self.page.locator("#said")).to_contain_text(text)
+        expect(self.page.locator("#message-list")).to_contain_text(text)
 
     def look(self, name: str) -> None:
         examine(self.visitor, self._shots / f"two-sites-{name}")
@@ -181,7 +181,7 @@ def exchange_messages(alice: Member, dora: Member) -> None:
     with dora.page.expect_navigation():
         dora.page.get_by_role("link", name="At nine?").click()
     dora.send("Buy my oars first")
-    expect(alice.page.locator("#said")).to_contain_text("Buy my oars first")
+    expect(alice.page.locator("#message-list")).to_contain_text("Buy my oars first")
     alice.look("chat")
 
 

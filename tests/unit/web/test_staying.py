@@ -81,7 +81,7 @@ def test_conversation_has_buttons_and_marks_only_itself_as_read(
 
     assert client.get("/notifications/unread").json() == {"unread": 2}
     everything = client.get("/notifications").text
-    assert 'class="said"' in everything
+    assert 'class="notified-tweet"' in everything
     assert 'href="/@alice/followers">followed you<' in everything
     assert client.get("/@alice/followers").text.count(">Follow back<") == 2
 

@@ -25,7 +25,7 @@ for (const start of features) {
   }
 }
 
-// These modules load at their first use. The page works without them.
+// These modules load at their first use.
 function startOnDemand() {
   if (document.querySelector("[data-field]")) import("./returned_texts.js");
   if (navigator.share) import("./share.js");
@@ -39,7 +39,7 @@ function startOnDemand() {
     if (event.detail < 2) import("./viewer.js").then(({ openViewer }) => openViewer(link), () => location.assign(link.href));
   });
   document.addEventListener("change", ({ target }) => {
-    if (target.closest("[data-purpose]")) import("./crop.js").then(({ changePicture }) => changePicture(target));
+    if (target.closest("[data-purpose]")) import("./crop.js").then(({ changeProfileImage }) => changeProfileImage(target));
   });
 }
 
@@ -130,7 +130,7 @@ function startNavigation() {
     pointerType = event.pointerType;
   });
   document.addEventListener("click", (event) => {
-    const tweet = event.target.closest(".tweet:not(.focus), .said");
+    const tweet = event.target.closest(".tweet:not(.main-tweet), .notified-tweet");
     if (tweet && !event.target.closest(INTERACTIVE_SELECTOR) && getSelection().isCollapsed) {
       const link = tweet.querySelector("a.when");
       if (event.ctrlKey || event.metaKey) window.open(link.href);

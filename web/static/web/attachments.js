@@ -2,7 +2,7 @@
 import { readOwnAutosave, writeAutosave } from "./autosave.js";
 import { gettext, ngettext, pgettext } from "./i18n.js";
 import { toast } from "./toast.js";
-import { showProgress, tooLarge, Upload } from "./uploads.js";
+import { showProgress, findSizeProblem, Upload } from "./uploads.js";
 
 const renderButton = (action, text, style = "quiet") => `<button type="button" class="button ${style}" data-do="${action}">${text}</button>`;
 const ROW_HTML = `<button type="button" class="thumb" data-do="open"><canvas aria-hidden="true"></canvas><img alt="" hidden>
@@ -22,7 +22,7 @@ const isVideoOrGif = ({ media, fields }) => (media?.kind ? media.kind !== "image
 
 export const uploadsOf = (form) => rowsOf(form).map((row) => uploads.get(row.dataset.key));
 
-export function listPictures(form) {
+export function listAttachments(form) {
   return rowsOf(form).map((row) => ({
     key: row.dataset.key,
     id: row.querySelector("[name=media_id]").value,
@@ -30,7 +30,7 @@ export function listPictures(form) {
   }));
 }
 
-export function restorePictures(form, attachments = []) {
+export function restoreAttachments(form, attachments = []) {
   listOf(form).replaceChildren();
   for (const { id, alt, key = id } of attachments) {
     if (!uploads.has(key)) {
@@ -56,7 +56,7 @@ function addFiles(form, files) {
     const { key } = upload;
     uploads.set(key, upload);
     const isStill = file.type.startsWith("image/") && file.type !== "image/gif";
-    const problem = tooLarge(file, isStill ? limits.imageBytes : limits.videoBytes);
+    const problem = findSizeProblem(file, isStill ? limits.maxImageBytes : limits.maxVideoBytes);
     if (problem) upload.fail(problem);
     else upload.send({ file });
     upload.name = file.name;
@@ -159,7 +159,7 @@ export function startAttaching(form) {
     const media = JSON.parse(row.dataset.posted);
     uploads.set(media.id, Object.assign(new Upload(), { state: "ready", note: "", media }));
   }
-  restorePictures(form, listPictures(form));
+  restoreAttachments(form, listAttachments(form));
 
   attachButton.addEventListener("click", () => fileInput.click());
   fileInput.addEventListener("change", () => {

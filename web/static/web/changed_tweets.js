@@ -1,7 +1,7 @@
 // Changes the tweets that are edited, deleted or hidden while the page is open.
 import { gettext } from "./i18n.js";
 import { request } from "./requests.js";
-import { showTimes } from "./times.js";
+import { formatTimes } from "./times.js";
 
 export async function showEdit(id, filtered) {
   const response = await request(`/t/${id}`);
@@ -13,10 +13,10 @@ export async function showEdit(id, filtered) {
     if ((filtered || tweet.querySelector(".filtered")) && !card.querySelector(".filtered")) continue;
     for (const selector of [":scope > header", ":scope > .text"]) {
       const replacement = card.querySelector(".tweet").querySelector(selector).cloneNode(true);
-      if (tweet.matches(".focus")) replacement.querySelector(".when:has(time)")?.remove(); // its time is below the text
+      if (tweet.matches(".main-tweet")) replacement.querySelector(".when:has(time)")?.remove(); // its time is below the text
       tweet.querySelector(selector).replaceChildren(...replacement.childNodes);
     }
-    showTimes(tweet);
+    formatTimes(tweet);
     window.htmx.process(tweet); // activates the buttons of a poll
   }
 }

@@ -1,5 +1,5 @@
 // The form of an open chat. It autosaves the text, passes messages to the outbox, and shows the unsent messages.
-import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
+import { listAttachments, restoreAttachments, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { dropAutosave, readAutosave, writeAutosave } from "./autosave.js";
 import { refresh, scrollToEnd, startLog } from "./chat_log.js";
 import { growFields } from "./growing.js";
@@ -19,7 +19,7 @@ const isTouch = matchMedia("(pointer: coarse)").matches;
 let sentMessages = []; // messages that the server has but the list may not show yet
 
 const autosaveNameOf = (ids) => `chat-${ids}`;
-const readForm = () => ({ content: content.value, pictures: listPictures(form), sensitive: sensitive.checked });
+const readForm = () => ({ content: content.value, pictures: listAttachments(form), sensitive: sensitive.checked });
 const isBlank = ({ content = "", pictures = [] }) => !content.trim() && !pictures.length;
 const listUnsentInChat = () => listUnsent().filter((message) => message.to === to);
 const countRemaining = () => form.dataset.maxLength - [...content.value.trim().normalize("NFC")].length;
@@ -27,7 +27,7 @@ const countRemaining = () => form.dataset.maxLength - [...content.value.trim().n
 function fillForm(message) {
   content.value = message.content ?? "";
   sensitive.checked = Boolean(message.sensitive);
-  restorePictures(form, message.pictures);
+  restoreAttachments(form, message.pictures);
   growFields(form);
   saveForm();
 }
@@ -41,7 +41,7 @@ function saveForm() {
 }
 
 function findProblem() {
-  if (document.querySelector("#reach p")) return gettext("Not sent: somebody in this chat can't get it.");
+  if (document.querySelector("#unreachable-notice p")) return gettext("Not sent: somebody in this chat can't get it.");
   if (countRemaining() < 0) return ngettext("Not sent: a message has at most %(num)s character.", "Not sent: a message has at most %(num)s characters.", Number(form.dataset.maxLength));
   if (uploadsOf(form).some(({ state }) => state === "failed")) return gettext("Not sent: an upload has failed. Remove it first.");
   return "";

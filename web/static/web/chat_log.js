@@ -3,7 +3,7 @@ import { gettext } from "./i18n.js";
 import { outbox, timeoutSignal } from "./outbox.js";
 import { request } from "./requests.js";
 import { toast } from "./toast.js";
-import { askUnreadChats, handlers } from "./updates.js";
+import { fetchUnreadChats, handlers } from "./updates.js";
 
 const TIMESTAMP_GAP_MS = 15 * 60 * 1000; // after such a gap, a message shows its time: see web/display/chats.py
 const MAX_CATCH_UP_PAGES = 5; // if a gap needs more pages, the older messages are dropped
@@ -14,7 +14,7 @@ const timeFormat = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
 const dateFormat = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 
 const byId = (id) => document.getElementById(id);
-const log = byId("said");
+const log = byId("message-list");
 const scroller = log.closest(".chat"); // its direction is reversed, so `scrollTop` is 0 at its end
 const newestButton = document.querySelector(".to-newest");
 const revealedIds = new Set(new URLSearchParams(location.search).getAll("reveal"));
@@ -107,14 +107,14 @@ async function catchUp() {
   const wasAtEnd = isAtEnd();
   if (hasGap()) log.replaceChildren();
   const newBubbles = pages.flatMap((page, index) => merge(page, index && cursorOf(pages[index - 1])));
-  for (const id of ["chat-bar", "reach"]) replaceIfChanged(byId(id), pages[0].getElementById(id));
+  for (const id of ["chat-bar", "unreachable-notice"]) replaceIfChanged(byId(id), pages[0].getElementById(id));
   byId("newer")?.remove();
   updateUrl();
   closeNotifications();
   document.dispatchEvent(new CustomEvent("refreshed", { detail: startedAt }));
   if (wasAtEnd) scrollToEnd();
   else if (newBubbles.some((bubble) => !bubble.matches(".own"))) newestButton.hidden = false;
-  if (newBubbles.length) askUnreadChats();
+  if (newBubbles.length) fetchUnreadChats();
   if (newBubbles.length) refreshList();
 }
 
@@ -127,7 +127,7 @@ function updateUrl() {
 
 function closeNotifications() {
   if (!localStorage.getItem("push")) return;
-  import("./push.js").then(({ closeShown }) => closeShown(url)).catch((error) => console.warn("push is off:", error));
+  import("./push.js").then(({ closeNotificationsFor }) => closeNotificationsFor(url)).catch((error) => console.warn("push is off:", error));
 }
 
 function refreshList() {
@@ -194,8 +194,8 @@ export function startLog() {
     const bubble = target.closest(".bubble");
     if (bubble) detail.xhr.addEventListener("load", () => reloadMessage(bubble.dataset));
   });
-  document.addEventListener("chatted", refreshList);
-  for (const name of ["chatted", "visibilitychange"]) document.addEventListener(name, refresh);
+  document.addEventListener("chats-changed", refreshList);
+  for (const name of ["chats-changed", "visibilitychange"]) document.addEventListener(name, refresh);
   window.addEventListener("online", refresh);
   scroller.addEventListener("scroll", () => isAtEnd() && (newestButton.hidden = true));
   // Polls, because no live event announces a message in a muted chat, from a muted user, or from another device.

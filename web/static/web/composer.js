@@ -1,11 +1,11 @@
-import { listPictures, restorePictures, startAttaching, startDropping, uploadsOf } from "./attachments.js";
+import { listAttachments, restoreAttachments, startAttaching, startDropping, uploadsOf } from "./attachments.js";
 import { showAudience, startAudience } from "./audience.js";
 import { closeDialog } from "./dialog.js";
 import { dropAutosave, hasAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
 import { startErrors } from "./composer_errors.js";
 import { growFields } from "./growing.js";
 import { gettext } from "./i18n.js";
-import { askLengths, measure } from "./length.js";
+import { fetchLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
 import { toast } from "./toast.js";
 
@@ -43,13 +43,13 @@ function restoreForm(form, key) {
   form.elements.sensitive.checked = Boolean(autosave.sensitive);
   if (form.elements.without_preview) form.elements.without_preview.checked = Boolean(autosave.without_preview);
   fillPoll(form, autosave.poll);
-  restorePictures(form, autosave.pictures);
+  restoreAttachments(form, autosave.pictures);
   growFields(form);
 }
 
 function saveForm(form, key) {
   const textarea = form.elements.content;
-  const attachments = listPictures(form);
+  const attachments = listAttachments(form);
   const poll = readPoll(form);
   if (!attachments.length && !poll && (!textarea.value.trim() || textarea.value === textarea.dataset.opening)) return dropAutosave(key);
   const autosave = Object.fromEntries(AUTOSAVE_FIELDS.map((name) => [name, form.elements[name]?.value]));
@@ -77,12 +77,12 @@ function leaveDraft(url) {
 
 // This field buffers keystrokes until the form of the thread's next post has loaded. It is not sent.
 function addTypeAheadField(form) {
-  if (!form.querySelector(".early")) {
-    const typeAheadField = Object.assign(document.createElement("textarea"), { className: "early", ariaLabel: gettext("Next part"), dir: "auto" });
+  if (!form.querySelector(".type-ahead")) {
+    const typeAheadField = Object.assign(document.createElement("textarea"), { className: "type-ahead", ariaLabel: gettext("Next part"), dir: "auto" });
     typeAheadField.oninput = typeAheadField.onkeydown = (event) => event.stopPropagation();
     form.querySelector(".tools").before(typeAheadField);
   }
-  form.querySelector(".early").focus();
+  form.querySelector(".type-ahead").focus();
 }
 
 // A reply's prefilled mentions do not count as text.
@@ -177,7 +177,7 @@ function startTypingAids(form) {
     clearTimeout(timer);
     if (isMessage(form)) return;
     // If the request fails, the estimate is used.
-    timer = setTimeout(() => askLengths(textarea.value).then(() => updateCounter(form), () => {}), DEBOUNCE_MS);
+    timer = setTimeout(() => fetchLengths(textarea.value).then(() => updateCounter(form), () => {}), DEBOUNCE_MS);
   }
   let lastInput, moduleLoad;
   textarea.addEventListener("input", (event) => {
@@ -214,7 +214,7 @@ function clear(form) {
 // The posted text may have begun in the page and continued in the dialog, or the other way round.
 function dropPostedAutosaves(form) {
   const postedText = form.elements.content.value;
-  const keys = listPictures(form).map(({ key }) => key);
+  const keys = listAttachments(form).map(({ key }) => key);
   dropAutosave(form.dataset.autosave, postedText); // a later dialog may have another text
   for (const name of [form.dataset.topic, form.dataset.topic + DIALOG_SUFFIX]) {
     const { content = "", pictures: attachments = [] } = readOwnAutosave(name) ?? {};
@@ -301,7 +301,7 @@ function prepare(form) {
   form.addEventListener("htmx:afterRequest", async ({ target, detail }) => {
     if (target !== form) return;
     setSending(form, false);
-    const typeAheadField = form.querySelector(".early");
+    const typeAheadField = form.querySelector(".type-ahead");
     if (!detail.successful && typeAheadField?.value === "") {
       typeAheadField.remove();
       textarea.focus();
@@ -318,7 +318,7 @@ function prepare(form) {
     if (isContinued) {
       clearPostedForms(form, form);
       for (const child of form.children) child.inert = child !== typeAheadField; // the form must not be sent again
-      return import("./next_part.js").then(({ openNextPart }) => openNextPart(form, nextUrl)).catch(() => leaveDraft(nextUrl));
+      return import("./next_part.js").then(({ openNextPost }) => openNextPost(form, nextUrl)).catch(() => leaveDraft(nextUrl));
     }
     for (const upload of uploadsOf(form)) upload.remove();
     clearPostedForms(form);

@@ -35,10 +35,10 @@ function showCount(button, number) {
 }
 
 export function showCounts({ id, num_likes, num_replies, num_reposts, num_quotes, poll, link_preview }) {
-  if (poll) import("./polls.js").then(({ showPoll }) => showPoll(id, poll));
+  if (poll) import("./polls.js").then(({ updatePoll }) => updatePoll(id, poll));
   const tweets = [...document.querySelectorAll(`.tweet[data-id="${id}"]`)];
   if (tweets.some((tweet) => tweet.querySelector(":not(.quoted) > .link-preview")?.getAttribute("href") !== link_preview?.url)) {
-    import("./link_previews.js").then(({ showPreview }) => showPreview(id, link_preview));
+    import("./link_previews.js").then(({ updatePreview }) => updatePreview(id, link_preview));
   }
   for (const link of document.querySelectorAll(`[data-stats="${id}"] a`)) {
     const { word } = link.dataset;

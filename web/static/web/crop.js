@@ -2,7 +2,7 @@
 import { gettext } from "./i18n.js";
 import { decode } from "./local_previews.js";
 import { addFullStop } from "./reasons.js";
-import { showProgress, tooLarge, Upload } from "./uploads.js";
+import { showProgress, findSizeProblem, Upload } from "./uploads.js";
 
 const DECODED_WIDTH = 2000;
 const STEP_FRACTION = 0.05; // an arrow key moves the image by this fraction of the frame
@@ -61,7 +61,7 @@ async function previewFile(field) {
   const [file] = fileInput.files;
   fileInput.removeAttribute("name"); // the form submits the upload's id instead of the file
   delete field.dataset.crop;
-  const problem = file && tooLarge(file, field.dataset.imageBytes);
+  const problem = file && findSizeProblem(file, field.dataset.maxImageBytes);
   const bitmap = file && !problem && (await decode(file, DECODED_WIDTH));
   if (file !== fileInput.files[0]) return;
   field.querySelector(".crop").hidden = !bitmap;
@@ -83,7 +83,7 @@ async function uploadFile(field) {
   return upload.state === "ready";
 }
 
-export function changePicture(target) {
+export function changeProfileImage(target) {
   const field = target.closest("[data-purpose]");
   const removeCheckbox = field.querySelector("[type=checkbox]");
   if (target.type === "range") return;

@@ -60,7 +60,7 @@ async function openDialog(url) {
   if (html && isReady && response.ok && !response.redirected) return fill(html, earlyField);
   await closeDialog();
   if (html === undefined) return toast(gettext("You seem to be offline. Try again."), { role: "alert" });
-  if (response.ok || [401, OUTDATED_STATUS].includes(response.status)) return location.assign(url);
+  if (response.ok || response.status === 401 || response.status === OUTDATED_STATUS) return location.assign(url);
   toast(readReason(response), { role: "alert" });
 }
 

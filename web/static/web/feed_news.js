@@ -2,8 +2,8 @@ import { request } from "./requests.js";
 
 // Returns whether the page's list has tweets that the page lacks. Following a user or muting a word sends a "reset"
 // event, but the change may not add any tweets, or the page may have been loaded after it.
-export async function hasNews() {
-  const response = await request(document.querySelector(".fresh").getAttribute("hx-get"));
+export async function hasNewTweets() {
+  const response = await request(document.querySelector(".new-items").getAttribute("hx-get"));
   if (!response.ok) throw new Error(`no feed: ${response.status}`);
   const feed = new DOMParser().parseFromString(await response.text(), "text/html");
   const isNew = ({ dataset }) => !document.querySelector(`#feed .tweet[data-id="${dataset.id}"]`);

@@ -30,7 +30,7 @@ function watchVideos() {
 }
 
 // Media get new URLs when a reader loses access to their tweet. Other readers reload the card once.
-export function renewCard(element, url) {
+export function reloadCard(element, url) {
   const id = element.closest(".tweet")?.dataset.id;
   if (!id || failedUrls.has(url)) return;
   failedUrls.add(url);
@@ -41,5 +41,5 @@ export function startGalleries() {
   const main = document.querySelector("main");
   watchVideos();
   new MutationObserver(watchVideos).observe(main, { childList: true, subtree: true });
-  main.addEventListener("error", ({ target }) => target.closest(".gallery") && renewCard(target, target.src), true);
+  main.addEventListener("error", ({ target }) => target.closest(".gallery") && reloadCard(target, target.src), true);
 }

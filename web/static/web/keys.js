@@ -1,7 +1,7 @@
 import { conversation } from "./threads.js";
 
 const PATHS_BY_KEY = { h: "/home", e: "/explore", n: "/notifications", m: "/messages", l: "/lists", d: "/drafts", b: "/bookmarks", s: "/settings" };
-const SELECTORS_BY_KEY = { l: ".like", b: ".bookmark", r: ".reply", o: ":is(.warning, .veil):not([open]) > summary, [data-view]" };
+const SELECTORS_BY_KEY = { l: ".like", b: ".bookmark", r: ".reply", o: ":is(.warning, .sensitive-media):not([open]) > summary, [data-view]" };
 const ITEM_SELECTOR = "main :is(article.tweet:not(.gone), .more-replies, .notice)";
 
 let awaitsPageKey = false;
@@ -43,7 +43,7 @@ function openReposts() {
 
 // A thread has nothing to show while its button is hidden, and keeps the order of its replies.
 function showNewItems() {
-  document.querySelector(conversation() ? ".fresh:not([hidden])" : ".fresh")?.click();
+  document.querySelector(conversation() ? ".new-items:not([hidden])" : ".new-items")?.click();
 }
 
 function runShortcut(key) {
@@ -58,7 +58,7 @@ function runShortcut(key) {
   else if (key === "n") document.querySelector("a.compose")?.click();
   else if (key === ".") showNewItems();
   else if (key === "?") import("./keys_help.js").then(({ showHelp }) => showHelp());
-  else if (key === "Enter" && document.activeElement.matches("article:not(.focus)")) document.activeElement.querySelector("a.when, a.cover").click();
+  else if (key === "Enter" && document.activeElement.matches("article:not(.main-tweet)")) document.activeElement.querySelector("a.when, a.cover").click();
   else if (SELECTORS_BY_KEY[key]) currentTweet()?.querySelector(SELECTORS_BY_KEY[key])?.click();
   else if (key === "t") openReposts();
   else return false;

@@ -26,7 +26,7 @@ function estimate(word) {
 export const measure = (text) => split(text).reduce((sum, word) => sum + (exactLengths.get(word) ?? estimate(word)), 0);
 
 // Makes `measure` exact for this text.
-export async function askLengths(text) {
+export async function fetchLengths(text) {
   const words = split(text).filter((word) => !exactLengths.has(word) && (POSSIBLE_LINK_PATTERN.test(word) || EMOJI_PATTERN.test(word)));
   if (!words.length || text.length > MAX_REQUEST_LENGTH || !navigator.onLine) return;
   const body = new URLSearchParams({ words: words.join(" ") });

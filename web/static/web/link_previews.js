@@ -31,7 +31,7 @@ function replacePreview(tweet, newCard) {
   window.htmx.process(removeButton);
 }
 
-export async function showPreview(id, preview) {
+export async function updatePreview(id, preview) {
   let newCard;
   if (preview) {
     const response = await request(`/t/${id}`).catch(() => {});

@@ -1,7 +1,7 @@
 // The connection to live updates. Each page has one, which resumes after an interruption.
 import { pageHeaders, request } from "./requests.js";
 import { replyTopics } from "./threads.js";
-import { countUnread, handlers, startUpdates, topic, topics, watched } from "./updates.js";
+import { fetchUnreadCount, handlers, startUpdates, topic, topics, watchedIds } from "./updates.js";
 
 const MIN_BACKOFF_MS = 1000;
 const MAX_BACKOFF_MS = 30000;
@@ -36,11 +36,11 @@ async function connect() {
   socket = new WebSocket(`${scheme}://${location.host}/live`, ["live", `ticket.${ticket}`]);
   const connectedAt = Date.now();
   socket.onopen = () => {
-    watchedJson = JSON.stringify(watched());
+    watchedJson = JSON.stringify(watchedIds());
     replies = isRefused ? [] : replyTopics();
     const subscribe = topic() ? [...topics(), ...replies] : [];
     const resume = page.position ? { resume: page.position } : {};
-    socket.send(JSON.stringify({ unsubscribe: ["home"], subscribe, watch: watched(), ...resume }));
+    socket.send(JSON.stringify({ unsubscribe: ["home"], subscribe, watch: watchedIds(), ...resume }));
   };
   resetIdleTimer();
   socket.onmessage = ({ data }) => {
@@ -88,16 +88,16 @@ async function start() {
 }
 
 function watch() {
-  const ids = JSON.stringify(watched());
+  const ids = JSON.stringify(watchedIds());
   if (!isOpen() || ids === watchedJson) return;
   watchedJson = ids;
   const unsubscribe = replies;
   replies = isRefused ? [] : replyTopics();
-  socket.send(JSON.stringify({ unsubscribe, subscribe: replies, watch: watched() }));
+  socket.send(JSON.stringify({ unsubscribe, subscribe: replies, watch: watchedIds() }));
 }
 
 // Lets the next page resume its live updates after this page's last event.
-export function tellNextPage() {
+export function savePosition() {
   const { number } = document.getElementById("unread").dataset;
   const value = [pageHeaders["X-Visitor"], number, page.position].join(".");
   if (isOpen()) document.cookie = `live=${value}; path=/; max-age=5; samesite=lax`;
@@ -110,7 +110,7 @@ export function startLive() {
   start();
   document.addEventListener("visibilitychange", start);
   document.addEventListener("htmx:load", watch);
-  window.addEventListener("beforeunload", tellNextPage);
+  window.addEventListener("beforeunload", savePosition);
   window.addEventListener("pagehide", () => socket?.close());
-  setInterval(() => isOpen() || document.hidden || countUnread(), MAX_BACKOFF_MS);
+  setInterval(() => isOpen() || document.hidden || fetchUnreadCount(), MAX_BACKOFF_MS);
 }

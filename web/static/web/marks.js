@@ -1,7 +1,7 @@
 // Likes and bookmarks show at once, and are reverted if the request fails.
 import { gettext } from "./i18n.js";
 import { readReason } from "./reasons.js";
-import { rememberButtons } from "./restore.js";
+import { saveButtons } from "./restore.js";
 import { toast } from "./toast.js";
 
 function flipButton(button) {
@@ -93,7 +93,7 @@ export function startMarks() {
 // After a response has replaced a tweet's buttons, restores the focus and updates the tweet's other cards.
 function syncButtons(pressedButton, actions) {
   const id = actions.dataset.actions;
-  rememberButtons(id, actions.outerHTML);
+  saveButtons(id, actions.outerHTML);
   for (const other of document.querySelectorAll(`[data-actions="${id}"]`)) {
     if (other === actions) continue;
     other.innerHTML = actions.innerHTML;

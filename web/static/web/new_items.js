@@ -14,7 +14,7 @@ const LABELS_BY_NOUN = {
 };
 
 const isForTopics = (to) => topics().some((name) => to.includes(name));
-const button = () => document.querySelector(".fresh");
+const button = () => document.querySelector(".new-items");
 
 const newItems = {
   ids: new Map(), // each entry's tweet id, so reposts of a tweet count once
@@ -75,7 +75,7 @@ export function onReset(to, isNothingLost) {
   const offer = () => newItems.setOthers(true);
   const mayAsk = isNothingLost ? newItems.isFor("tweet") : String(to) === "home";
   if (newItems.others || !mayAsk) return offer();
-  import("./feed_news.js").then(async ({ hasNews }) => (await hasNews()) && offer()).catch(offer);
+  import("./feed_news.js").then(async ({ hasNewTweets }) => (await hasNewTweets()) && offer()).catch(offer);
 }
 
 // In a thread the button adds the new replies, so that open branches stay open.
@@ -93,10 +93,10 @@ document.addEventListener("htmx:confirm", placeReplies);
 // Tweets that arrive while the button is loading stay behind the button.
 let loadedIds = [];
 document.addEventListener("htmx:beforeRequest", ({ target }) => {
-  if (target.matches?.(".fresh")) loadedIds = [...newItems.ids.keys()];
+  if (target.matches?.(".new-items")) loadedIds = [...newItems.ids.keys()];
 });
 document.addEventListener("htmx:afterRequest", ({ target, detail }) => {
-  if (!target.matches?.(".fresh") || !detail.successful) return;
+  if (!target.matches?.(".new-items") || !detail.successful) return;
   newItems.remove(...loadedIds);
   newItems.setOthers(false);
 });

@@ -1,18 +1,18 @@
 // Puts new replies below their parents on a thread's page.
 import { request } from "./requests.js";
-import { conversation, find, parse } from "./threads.js";
+import { conversation, findTweet, parseHtml } from "./threads.js";
 
 const createDiv = (className) => Object.assign(document.createElement("div"), { className });
 
 function insert(branch, parent) {
   const authorOf = (tweet) => tweet.dataset.people.split(" ")[0];
-  const continuesThread = parent.matches(".focus, .parts > * > *") && authorOf(parent) === authorOf(branch.firstChild);
+  const continuesThread = parent.matches(".main-tweet, .parts > * > *") && authorOf(parent) === authorOf(branch.firstChild);
   if (continuesThread) {
     if (!conversation().querySelector(".parts")) conversation().prepend(createDiv("parts"));
     conversation().querySelector(".parts").append(branch);
     const replyBox = document.querySelector("#reply:has(~ .conversation)"); // it would split the author's posts
     replyBox?.before(replyBox.nextElementSibling, conversation());
-  } else if (parent.matches(".focus")) {
+  } else if (parent.matches(".main-tweet")) {
     conversation().insertBefore(branch, conversation().querySelector(":scope > :is(.branch, .more-replies)"));
   } else {
     if (!parent.nextElementSibling?.matches(".below")) parent.after(createDiv("below"));
@@ -22,9 +22,9 @@ function insert(branch, parent) {
 
 // Returns the reply, or nothing if the page lacks its parent.
 function placeReply(card) {
-  const reply = parse(card).querySelector(".tweet");
-  const parent = conversation() && find(reply.dataset.parent);
-  if (!parent || find(reply.dataset.id)) return;
+  const reply = parseHtml(card).querySelector(".tweet");
+  const parent = conversation() && findTweet(reply.dataset.parent);
+  if (!parent || findTweet(reply.dataset.id)) return;
   const branch = createDiv("branch");
   branch.append(reply);
   insert(branch, parent);

@@ -8,14 +8,14 @@ import { request } from "./requests.js";
 import { toast } from "./toast.js";
 
 // Rejects if the draft's page at `url` can't be loaded.
-export async function openNextPart(form, url) {
+export async function openNextPost(form, url) {
   const response = await fetch(url);
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
   const nextForm = page.querySelector("main .composer");
   if (!nextForm) throw new Error(`no draft: ${response.status}`);
   await addStyles(page);
   const textarea = nextForm.elements.content;
-  const typedText = form.querySelector(".early").value;
+  const typedText = form.querySelector(".type-ahead").value;
   if (!form.isConnected || form.closest("dialog:not([open])")) {
     textarea.value = typedText;
     if (typedText.trim()) writeAutosave(nextForm.dataset.autosave, { content: typedText });

@@ -23,7 +23,7 @@ async function reload(id) {
 }
 
 // A poll that has ended, was reset, or got the reader's vote elsewhere is loaded again.
-export function showPoll(id, poll) {
+export function updatePoll(id, poll) {
   const state = `${poll.round} ${poll.ended} ${poll.choices}`;
   if ([...pollsOf(id)].some((element) => element.dataset.state !== state)) return reload(id);
   for (const element of pollsOf(id)) updateCounts(element, poll);

@@ -1,7 +1,7 @@
 // Marks the link on which the mouse button goes down. The browser prefetches it if prefetch_rules.json allows that,
 // and discards the response when the mark is removed. The response is therefore used only for this click,
 // and no other action of the user can make it stale.
-import { tellNextPage } from "./live.js";
+import { savePosition } from "./live.js";
 
 let pressedLink;
 
@@ -18,7 +18,7 @@ document.addEventListener("pointerdown", (event) => {
   if (pressedLink) return discard(); // marking a link again at once could make the browser reuse the old response
   const link = event.target.closest("a[href]");
   if (!link || !isPlainClick(event) || link.pathname === location.pathname) return;
-  if (document.body.dataset.visitor) tellNextPage();
+  if (document.body.dataset.visitor) savePosition();
   pressedLink = link;
   link.setAttribute("data-pressed", "");
 });

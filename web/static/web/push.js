@@ -26,7 +26,7 @@ export async function subscribe(key) {
   return { endpoint, p256dh: keys.p256dh, auth: keys.auth };
 }
 
-export function remember(key, choices) {
+export function saveSettings(key, choices) {
   localStorage.setItem(SETTINGS_KEY, JSON.stringify({ visitorId, key, choices }));
 }
 
@@ -39,7 +39,7 @@ export async function forget() {
 }
 
 // Closes the open notifications that lead to this path.
-export async function closeShown(path) {
+export async function closeNotificationsFor(path) {
   const registration = await navigator.serviceWorker?.getRegistration();
   for (const notification of (await registration?.getNotifications?.()) ?? []) if (notification.data?.url === path) notification.close();
 }

@@ -1,5 +1,5 @@
 // The page on which a person turns this device's push notifications on and off.
-import { forget, hasPush, remember, subscribe } from "./push.js";
+import { forget, hasPush, saveSettings, subscribe } from "./push.js";
 
 const form = document.getElementById("push");
 const { key } = form.dataset;
@@ -23,7 +23,7 @@ async function turnOn({ target: button }) {
   }
 }
 
-if ("saved" in form.dataset) remember(key, [...form.elements.choice].filter((checkbox) => checkbox.defaultChecked).map((checkbox) => checkbox.value));
+if ("saved" in form.dataset) saveSettings(key, [...form.elements.choice].filter((checkbox) => checkbox.defaultChecked).map((checkbox) => checkbox.value));
 
 // The browser unsubscribes first, so that no later page subscribes again.
 form.elements.off?.addEventListener("click", () => forget().catch(console.warn));

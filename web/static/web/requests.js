@@ -1,4 +1,4 @@
-// Each request names the page's version. An outdated page reloads.
+// Requests name the page's version. An outdated page reloads.
 export const OUTDATED_STATUS = 412;
 export const pageHeaders = { "HX-Request": "true", ...JSON.parse(document.body.getAttribute("hx-headers")) };
 export const version = pageHeaders["X-Page-Version"];
@@ -16,9 +16,8 @@ export function reloadIfOutdated(response) {
 function reloadIfIdle() {
   const isTyping = !document.hidden && document.querySelector("textarea:focus, input:focus")?.value;
   if (isLeaving || hasInput || isTyping || document.querySelector("[data-irreplaceable], dialog[open], [data-state=working], .htmx-request")) return;
-  const key = `reloaded ${version}`; // prevents a loop
-  if (sessionStorage.getItem(key) && performance.getEntriesByType("navigation")[0]?.type === "reload") return;
-  sessionStorage.setItem(key, "true");
+  if (sessionStorage.getItem(version) && performance.getEntriesByType("navigation")[0]?.type === "reload") return; // no loop
+  sessionStorage.setItem(version, "reloaded");
   isLeaving = true;
   location.reload();
 }

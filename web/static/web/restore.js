@@ -30,7 +30,7 @@ function saveFeed() {
   if (html && html.length <= MAX_HTML_LENGTH) write(key(), { html, top: scrollY, position });
 }
 
-export function rememberButtons(id, html) {
+export function saveButtons(id, html) {
   const others = (read(PRESSED_KEY) || []).filter(([otherId]) => otherId !== id);
   write(PRESSED_KEY, [...others, [id, html]].slice(-MAX_SAVED_BUTTONS));
 }

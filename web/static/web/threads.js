@@ -2,8 +2,8 @@
 const MAX_REPLY_TOPICS = 90; // a connection has at most 100 subscriptions
 
 export const conversation = () => document.querySelector(".conversation");
-export const find = (id) => document.getElementById(`t${id}`);
-export const parse = (html) => new DOMParser().parseFromString(html, "text/html").body;
+export const findTweet = (id) => document.getElementById(`t${id}`);
+export const parseHtml = (html) => new DOMParser().parseFromString(html, "text/html").body;
 
 // Returns the topics that deliver replies to the page's replies.
 export function replyTopics() {

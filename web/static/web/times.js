@@ -23,7 +23,7 @@ function formatTimeLeft(date) {
   return new Intl.RelativeTimeFormat(language).format(Math.max(1, Math.round(seconds / size)), unit);
 }
 
-export function showTimes(root) {
+export function formatTimes(root) {
   for (const time of root.querySelectorAll("time[datetime]:not(.zoned > *)")) {
     const date = new Date(time.dateTime);
     const format = time.closest(".exact") ? exactFormat : time.closest(".day") && dateFormat;
@@ -34,7 +34,7 @@ export function showTimes(root) {
 
 export function startTimes() {
   document.cookie = `browser_zone=${exactFormat.resolvedOptions().timeZone}; path=/explore; max-age=${30 * DAY}; samesite=lax`;
-  showTimes(document);
-  document.addEventListener("htmx:load", (event) => showTimes(event.target));
-  setInterval(() => document.hidden || showTimes(document), MINUTE * 1000);
+  formatTimes(document);
+  document.addEventListener("htmx:load", (event) => formatTimes(event.target));
+  setInterval(() => document.hidden || formatTimes(document), MINUTE * 1000);
 }

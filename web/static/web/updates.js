@@ -9,7 +9,7 @@ export const topic = () => document.querySelector("[data-live]")?.dataset.live;
 export const topics = () => [topic(), document.querySelector("[data-live]")?.dataset.alsoLive].filter(Boolean);
 const tweetsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"]`);
 
-export function watched() {
+export function watchedIds() {
   const ids = [...document.querySelectorAll("main .tweet[data-id]")].map((tweet) => tweet.dataset.id);
   return [...new Set(ids)].slice(-MAX_WATCHED_TWEETS);
 }
@@ -23,14 +23,14 @@ function showUnread(number) {
   document.title = (number ? `(${label}) ` : "") + document.title.replace(/^\(\d+\+?\) /, "");
 }
 
-export async function countUnread() {
+export async function fetchUnreadCount() {
   const response = await request("/notifications/unread").catch(() => {});
   if (response?.ok) showUnread((await response.json()).unread);
   refreshChats(); // events may have been missed
 }
 
 // Renews the cookie from which pages show the badge of Messages.
-export async function askUnreadChats() {
+export async function fetchUnreadChats() {
   const response = await request("/messages/unread").catch(() => {});
   if (!response?.ok) return;
   document.getElementById("unread-messages").hidden = !(await response.json()).unread;
@@ -38,15 +38,15 @@ export async function askUnreadChats() {
 }
 
 function refreshChats() {
-  askUnreadChats();
-  document.dispatchEvent(new Event("chatted"));
+  fetchUnreadChats();
+  document.dispatchEvent(new Event("chats-changed"));
 }
 
 // These modules load at the first event that needs them. One promise for each keeps the events in order.
 let countsLoad, newItemsLoad;
 const withCounts = (use) => (countsLoad ||= import("./counts.js")).then(use, () => {});
 const tellNewItems = (name, ...values) =>
-  document.querySelector(".fresh") && (newItemsLoad ||= import("./new_items.js")).then((module) => module[name](...values), () => {});
+  document.querySelector(".new-items") && (newItemsLoad ||= import("./new_items.js")).then((module) => module[name](...values), () => {});
 
 const hide = (tweet, reason) => import("./changed_tweets.js").then((module) => module.hide(tweet, reason));
 export const showNumber = (link, number, word) => withCounts((counts) => counts.showNumber(link, number, word));
@@ -82,11 +82,11 @@ export const handlers = {
   },
   reset(data, to) {
     delete document.getElementById("unread").dataset.number; // until the response arrives
-    if (to.includes("notifications")) countUnread();
+    if (to.includes("notifications")) fetchUnreadCount();
     tellNewItems("onReset", to, data.nothing_lost);
   },
 };
 
 export function startUpdates() {
-  if (!document.cookie.split("; ").includes(`chats_asked=${document.body.dataset.visitor}`)) askUnreadChats();
+  if (!document.cookie.split("; ").includes(`chats_asked=${document.body.dataset.visitor}`)) fetchUnreadChats();
 }

@@ -1,4 +1,3 @@
-// Uploads files to the server.
 import { gettext } from "./i18n.js";
 import { addFullStop, describeRetry, readReason } from "./reasons.js";
 import { pageHeaders, reloadIfOutdated } from "./requests.js";
@@ -108,4 +107,4 @@ export function showProgress(container, { state, note, progress }) {
   line.classList.toggle("error", state === "failed");
 }
 
-export const tooLarge = (file, maxBytes) => file.size > maxBytes && gettext("This file is larger than %(size)s MB.", { size: maxBytes / 2 ** 20 });
+export const findSizeProblem = (file, maxBytes) => file.size > maxBytes && gettext("This file is larger than %(size)s MB.", { size: maxBytes / 2 ** 20 });

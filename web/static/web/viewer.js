@@ -1,10 +1,10 @@
 // The viewer shows a tweet's images in the dialog, above its text and its buttons.
 // The images are in a scrolling row, so the browser handles swiping and zooming.
 import { closeDialog, showDialog } from "./dialog.js";
-import { renewCard } from "./gallery.js";
+import { reloadCard } from "./gallery.js";
 import { gettext } from "./i18n.js";
 import { request } from "./requests.js";
-import { showTimes } from "./times.js";
+import { formatTimes } from "./times.js";
 
 const LABELS = {
   close: gettext("Close"),
@@ -42,7 +42,7 @@ function makeSlide(link) {
 function loadFullSize(slide, url, opener) {
   if (slide.dataset.requested) return;
   slide.dataset.requested = "yes";
-  createElement("img", { src: url }).decode().then(() => (slide.querySelector("img").src = url), () => renewCard(opener, url));
+  createElement("img", { src: url }).decode().then(() => (slide.querySelector("img").src = url), () => reloadCard(opener, url));
 }
 
 // A card has the links of the pictures that it leaves out in a template.
@@ -74,7 +74,7 @@ function showTweet(viewer, card) {
   const tweet = createElement("article", { className: "viewer-tweet" });
   tweet.append(header, content, actions);
   viewer.append(tweet);
-  showTimes(tweet);
+  formatTimes(tweet);
   window.htmx?.process(tweet);
 }
 
