@@ -119,8 +119,9 @@ def privacy(request: Request) -> HttpResponse:
             "hides_follows": "hides_follows" in form,
             "hides_from_search": "searchable" not in form,
             "federates": "federates" in form if settings.FEDERATES else None,
+            **read_policies(form),
         }
-        account = accounts.update_profile(**choices, **read_policies(form))["user"]
+        account = accounts.update_profile(**choices)["user"]
         accounts.update_preferences(discoverable="discoverable" in form)
         messages.success(request, _("Your choice is saved."))
         response = redirect("/settings")
