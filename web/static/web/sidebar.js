@@ -2,12 +2,12 @@
 // before the first paint. htmx asks for new panels after two minutes, or after the visitor changed something.
 const panels = document.getElementById("panels");
 const visitor = document.body.dataset.visitor || "";
-const variant = document.documentElement.lang + document.forms.act.elements.version.value;
+const stamp = document.documentElement.lang + document.forms.act.elements.version.value;
 
 function read() {
   try {
     const cache = JSON.parse(localStorage.getItem("panels"));
-    return [visitor, ""].includes(cache.visitor) && cache.variant === variant ? cache : {}; // suggestions are personal
+    return [visitor, ""].includes(cache.visitor) && cache.stamp === stamp ? cache : {}; // suggestions are personal
   } catch {
     return {}; // nothing is cached, or storage is turned off
   }
@@ -15,7 +15,7 @@ function read() {
 
 function save(html, at = Date.now()) {
   try {
-    localStorage.setItem("panels", JSON.stringify({ visitor, variant, html, at }));
+    localStorage.setItem("panels", JSON.stringify({ visitor, stamp, html, at }));
   } catch {
     // Storage is full or turned off: the next page waits for its panels.
   }
