@@ -1,19 +1,21 @@
 """On PostgreSQL, releases 0.3 to 0.7.0 refuse a newer database only by the word in this name."""
 
+from django.apps.registry import Apps
 from django.db import migrations, models
+from django.db.backends.base.schema import BaseDatabaseSchemaEditor
 from django.db.models import F
 
 from accounts.models.folded_names import fold_name
 
 
-def fold_names(apps, schema_editor):
+def fold_names(apps: Apps, schema_editor: BaseDatabaseSchemaEditor) -> None:
     users = apps.get_model("accounts", "User").objects.using(schema_editor.connection.alias)
     names = users.exclude(folded_from=F("display_name")).values_list("id", "display_name")
     rows = [users.model(id=id, folded_name=fold_name(name)) for id, name in names]
     users.bulk_update(rows, ["folded_name"], batch_size=500)
 
 
-def merge_bios(apps, schema_editor):
+def merge_bios(apps: Apps, schema_editor: BaseDatabaseSchemaEditor) -> None:
     users = apps.get_model("accounts", "User").objects.using(schema_editor.connection.alias)
     users.exclude(long_bio="").update(bio=F("long_bio"))
 

@@ -2,13 +2,15 @@
 
 from datetime import timedelta
 
+from django.apps.registry import Apps
 from django.db import migrations
+from django.db.backends.base.schema import BaseDatabaseSchemaEditor
 from django.db.models import Max
 
 from common.ids import first_id_at
 
 
-def restart_unfinished_backfill(apps, schema_editor):
+def restart_unfinished_backfill(apps: Apps, schema_editor: BaseDatabaseSchemaEditor) -> None:
     """Up to format 7, the backfill also had to pass over the tweets of its first day."""
     using = schema_editor.connection.alias
     tweets = apps.get_model("tweets", "Tweet").objects.using(using)
@@ -20,7 +22,7 @@ def restart_unfinished_backfill(apps, schema_editor):
             progress.save()
 
 
-def validate_check(apps, schema_editor):
+def validate_check(apps: Apps, schema_editor: BaseDatabaseSchemaEditor) -> None:
     """The releases of formats 4 to 7 added this constraint as `NOT VALID`."""
     if schema_editor.connection.vendor == "postgresql":
         schema_editor.execute(
