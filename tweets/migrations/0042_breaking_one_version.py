@@ -1,6 +1,7 @@
 """On PostgreSQL, releases 0.3 to 0.7.0 refuse a newer database only by the word in this name."""
 
 from datetime import timedelta
+from typing import Any
 
 from django.apps.registry import Apps
 from django.db import migrations
@@ -14,7 +15,8 @@ def restart_unfinished_backfill(apps: Apps, schema_editor: BaseDatabaseSchemaEdi
     """Up to format 7, the backfill also had to pass over the tweets of its first day."""
     using = schema_editor.connection.alias
     tweets = apps.get_model("tweets", "Tweet").objects.using(using)
-    for progress in apps.get_model("tweets", "Completion").objects.using(using):
+    rows: Any = apps.get_model("tweets", "Completion").objects  # mypy knows only today's columns
+    for progress in rows.using(using):
         end_id = first_id_at(progress.started_at + timedelta(days=1))
         left = tweets.filter(id__gte=progress.next_id, id__lt=end_id, repost_of=None)
         if newest_id := left.aggregate(id=Max("id"))["id"]:
