@@ -63,6 +63,18 @@ def test_suggestions_work_while_composing_and_can_be_undone(alice: Visitor) -> N
     expect(text).to_have_value(f"@{begun} world")
 
 
+def test_a_warning_without_a_text_outlives_a_reload(alice: Visitor) -> None:
+    open_composer(alice.page).click()
+    alice.page.get_by_title("Content warning").click()
+    warning = alice.page.locator("[name=content_warning]")
+    warning.fill("Spoiler")
+
+    alice.page.reload()
+
+    expect(warning).to_have_value("Spoiler")
+    expect(warning).to_be_visible()
+
+
 def test_each_tab_has_a_draft_that_outlives_it(alice: Visitor) -> None:
     first, second = alice.page, alice.page.context.new_page()
     open_composer(first).fill("One")

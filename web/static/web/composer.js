@@ -19,6 +19,7 @@ const RTL_PATTERN = /^\P{L}*(?=\p{L})[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/u
 // The edit form has no audience field, but has `messageLength` if it edits a direct message.
 const isMessage = ({ elements: { visibility, content } }) => (visibility ? visibility.value === "mentioned" : "messageLength" in content.dataset);
 const readRecipients = (form) => [...form.querySelectorAll(".recipient:has(:checked)")].map((name) => name.outerHTML).join("");
+const isTyped = (field) => field?.value.trim() && field.value !== (field.dataset.opening ?? field.defaultValue);
 const fillRecipients = (form, html) => (form.querySelector(".names").innerHTML = html);
 
 // An autosave keeps its audience, recipients and warning, so a private text never becomes public.
@@ -48,10 +49,10 @@ function restoreForm(form, key) {
 }
 
 function saveForm(form, key) {
-  const textarea = form.elements.content;
+  const hasText = isTyped(form.elements.content) || isTyped(form.elements.content_warning);
   const attachments = listAttachments(form);
   const poll = readPoll(form);
-  if (!attachments.length && !poll && (!textarea.value.trim() || textarea.value === textarea.dataset.opening)) return dropAutosave(key);
+  if (!attachments.length && !poll && !hasText) return dropAutosave(key);
   const autosave = Object.fromEntries(AUTOSAVE_FIELDS.map((name) => [name, form.elements[name]?.value]));
   writeAutosave(key, { ...autosave, to: readRecipients(form), pictures: attachments, poll, sensitive: form.elements.sensitive.checked, without_preview: form.elements.without_preview?.checked });
 }
