@@ -48,7 +48,7 @@ def vote(
 
     Repeating a vote succeeds. A different vote replaces the first if the poll shows its voters, and
     fails otherwise. `round` is the round whose options the voter has read. `expects_secrecy` means
-    that the voter saw no warning about names, as on a page that release 0.5.0 rendered.
+    that the voter saw no warning about names.
     """
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.poll is None:
