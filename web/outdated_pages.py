@@ -25,6 +25,7 @@ from web.visitors import Request
 TEXT_FIELD_PATTERN = re.compile(
     r"content(_warning)?|to_names|(poll|alt)_[0-9]+|media_alt|text|reason|note|phrase|folder"
     r"|(user|display_)?name|bio|location|website|field_(name|value)|email|(old_|new_)?account|domain"
+    r"|time|zone|after_days|keep_from_likes"
 )
 _OUTDATED_STATUS = 412
 _MAX_FLASHED_BYTES = 1500  # the cookie of flash messages holds 2 kB
@@ -57,10 +58,6 @@ class OutdatedPages:
             response = _refuse_form(request, has_form_page=hasattr(view, "keeps_text"))
         else:
             response = _refuse_script(_("The site was updated. Reload this page, and try again."))
-            if request.method != "POST" and not (version or is_htmx):
-                # Scripts that name no version cannot reload their page. After a 401, they open a
-                # dialog's form as a new page.
-                response.status_code = 401
         response["Cache-Control"] = "no-store"
         # An app's popup may be on its way to the consent page: see `keeps_opener`.
         response["Cross-Origin-Opener-Policy"] = "unsafe-none"
@@ -73,7 +70,9 @@ def _refuse_form(request: Request, *, has_form_page: bool) -> HttpResponse:
     A view with `form_page` restores the whole form. For other views, flash messages carry the texts
     back to the form's page. A text that fits no cookie is shown at once, or stays in the open page.
     """
-    notice = _("The site was updated, so nothing was sent or changed. Try again.")
+    notice = _(
+        "The site was updated, so nothing was sent or changed. Check the form, and try again."
+    )
     response = _redirect(request, request.get_full_path())
     if has_form_page and unsent.keep_form(request, response):
         messages.error(request, notice)

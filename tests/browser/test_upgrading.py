@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 
 from deploy.local import ports
+from tests.browser.test_uploading import press
 from tests.support.servers.serving import FAST_SIGNUP_ENV, start
 from tests.support.visitors.browsing import PASSWORD, OpenBrowser
 
@@ -67,6 +68,12 @@ def test_open_pages_keep_their_texts_through_an_upgrade(
     profile = open_tab(home, "/settings/profile")
     profile.locator("[name=bio]").fill("I bake")
     profile.locator("[name=bio]").blur()
+    schedule = open_tab(home, "/compose")
+    schedule.locator("main textarea[name=content]").fill("Later")
+    press(schedule, "Save draft")
+    schedule.get_by_role("link", name="Schedule", exact=True).click()
+    schedule.locator("[name=time]").fill("2031-03-03T10:17")
+    schedule.locator("[name=zone]").select_option("Asia/Tokyo")
     chat = open_tab(home, f"/messages/@{bob.username}")
     chat.locator("#chat-box textarea").fill("Are you there?")
     home.get_by_label("What is happening?").fill("Half a thought")
@@ -80,9 +87,12 @@ def test_open_pages_keep_their_texts_through_an_upgrade(
     expect(home.locator("#act [name=version]")).not_to_have_value(old_version, timeout=60_000)
     expect(home.get_by_label("What is happening?")).to_have_value("Half a thought")
 
+    warnings: list[str] = []
+    chat.on("dialog", lambda dialog: (warnings.append(dialog.type), dialog.accept()))
     chat.locator("#chat-box textarea").press("Enter")
     expect(chat.locator("article.bubble")).to_have_count(1)
     expect(chat.locator("article.bubble")).to_contain_text("Are you there?")
+    assert warnings == []
 
     edit.locator("dialog").get_by_role("button", name="Save").click()
     expect(edit.get_by_role("alert")).to_contain_text(NOTICE)
@@ -92,6 +102,11 @@ def test_open_pages_keep_their_texts_through_an_upgrade(
     profile.get_by_role("button", name="Save").click()
     expect(profile.get_by_role("alert")).to_contain_text(NOTICE)
     expect(profile.locator("[name=bio]")).to_have_value("I bake")
+
+    schedule.get_by_role("button", name="Schedule", exact=True).click()
+    expect(schedule.get_by_role("alert")).to_contain_text(NOTICE)
+    expect(schedule.locator("[name=time]")).to_have_value("2031-03-03T10:17")
+    expect(schedule.locator("[name=zone]")).to_have_value("Asia/Tokyo")
 
     stranger.get_by_label("Password").press("Enter")
     expect(stranger.get_by_role("alert")).to_contain_text(NOTICE)

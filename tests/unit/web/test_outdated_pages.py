@@ -179,16 +179,11 @@ def test_a_script_is_refused_without_a_cookie(alice: User, visit: Visit, path: s
     assert NOTICE in unquote(response["X-Reason"])
 
 
-@pytest.mark.parametrize(
-    ("headers", "status"),
-    [(FETCH, 412), (HTMX, 412), (HTMX | PLAIN_FORM, 412), (FETCH | PLAIN_FORM, 401)],
-)
-def test_an_old_page_gets_no_partial(
-    alice: User, visit: Visit, headers: dict[str, str], status: int
-) -> None:
+@pytest.mark.parametrize("headers", [FETCH, HTMX, HTMX | PLAIN_FORM, FETCH | PLAIN_FORM])
+def test_an_old_page_gets_no_partial(alice: User, visit: Visit, headers: dict[str, str]) -> None:
     response = visit(alice).get("/compose", headers=headers)
 
-    assert (response.status_code, response.content) == (status, b"")
+    assert (response.status_code, response.content) == (412, b"")
     assert "HX-Redirect" not in response
 
 
@@ -241,5 +236,4 @@ def test_every_typed_text_is_given_back_except_these() -> None:
     }
 
     secrets = {"password", "new_password", "code", "link"}
-    numbers = {"after_days", "keep_from_likes"}
-    assert {name for name in names if not TEXT_FIELD_PATTERN.fullmatch(name)} == (secrets | numbers)
+    assert {name for name in names if not TEXT_FIELD_PATTERN.fullmatch(name)} == secrets

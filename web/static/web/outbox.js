@@ -3,7 +3,7 @@
 import { dropAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
 import { gettext } from "./i18n.js";
 import { addFullStop, describeRetry, readReason } from "./reasons.js";
-import { OUTDATED_STATUS, request } from "./requests.js";
+import { OUTDATED_STATUS, isLeaving, request } from "./requests.js";
 import { toast } from "./toast.js";
 import { Upload } from "./uploads.js";
 
@@ -150,7 +150,7 @@ for (const name of ["click", "submit"]) {
     if (target.closest("a[href^='/'], form#act, [name=carry]")) skipWarningUntil = Date.now() + 1000;
   });
 }
-window.addEventListener("beforeunload", (event) => listDue().length && Date.now() > skipWarningUntil && event.preventDefault());
+window.addEventListener("beforeunload", (event) => listDue().length && !isLeaving && Date.now() > skipWarningUntil && event.preventDefault());
 for (const name of ["online", "pageshow"]) window.addEventListener(name, resume);
 readAutosave(AUTOSAVE_NAME); // takes over from a tab that was closed
 const refusedMessage = listUnsent().find(({ error }) => error);

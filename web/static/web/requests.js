@@ -3,7 +3,8 @@ export const OUTDATED_STATUS = 412;
 export const pageHeaders = { "HX-Request": "true", ...JSON.parse(document.body.getAttribute("hx-headers")) };
 export const version = pageHeaders["X-Page-Version"];
 
-let hasInput, isLeaving, timer;
+export let isLeaving;
+let hasInput, timer;
 
 export const request = (url, options) => fetch(url, { ...options, headers: pageHeaders }).then(reloadIfOutdated);
 
