@@ -20,7 +20,8 @@ def by_drf(view: type[PlainView]) -> type[PlainView]:
         for name in vars(PlainView)
         if callable(getattr(APIView, name, None))
     }
-    return type(view.__name__, (view,), steps)
+    session = property(lambda self: self.request.auth)
+    return type(view.__name__, (view,), steps | {"session": session})
 
 
 @dataclass(frozen=True)

@@ -32,7 +32,6 @@ WAYS_IN: dict[str, dict[str, Callable[[Thief], bool] | None]] = {
         "password_reset.reset_password": Thief.by_reset_link,
         "emails.confirm_email": Thief.by_confirming_the_address,
         "factors._activate": Thief.by_adding_a_factor,
-        "renaming.change_username": Thief.by_renaming,
         "registration.register": None,
         "new_identities.register_identity": None,
     },
