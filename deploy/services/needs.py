@@ -45,9 +45,9 @@ SERVICES = (
 SERVER_PROGRAMS = tuple(name for service in SERVICES for name in service.programs)
 # Tests start these programs themselves, including a PostgreSQL and a Redis that they may damage.
 EXTRA_PROGRAMS = (
-    *("postgres", "redis-server", "redis-cli", "haproxy", "caddy", "pgbouncer"),
+    *("postgres", "redis-server", "redis-cli", "haproxy", "caddy", "nginx", "pgbouncer"),
     *("promtool", "chromium", "fonts", "curl", "openssl", "ps"),
 )
-LONG_TEST_PROGRAMS = ("new-caddy", "nginx", "systemd-analyze", "weed", "whole-chromium")
+LONG_TEST_PROGRAMS = ("new-caddy", "systemd-analyze", "weed", "whole-chromium")
 # Only the long tests of `tests/browser` need these.
 OTHER_BROWSER_PROGRAMS = ("WebKitWebDriver", "MiniBrowser", "Xvfb", "firefox-esr", "geckodriver")
