@@ -43,6 +43,7 @@ class Site:
 
 @pytest.fixture
 def own_site(tmp_path: Path, empty_data: Path) -> Iterator[Site]:
+    """Name it before `open_browser`, so that the pages close before their site stops."""
     site = Site(tmp_path, empty_data)
     with site.running:
         yield site
@@ -55,7 +56,7 @@ def open_tab(page: Page, path: str) -> Page:
 
 
 def test_open_pages_keep_their_texts_through_an_upgrade(
-    open_browser: OpenBrowser, own_site: Site
+    own_site: Site, open_browser: OpenBrowser
 ) -> None:
     alice, bob = (open_browser(base_url=own_site.url).register() for _ in range(2))
     stranger = open_browser(base_url=own_site.url).page
@@ -115,7 +116,7 @@ def test_open_pages_keep_their_texts_through_an_upgrade(
     alice.problems.clear()  # the browser reports refused connections and requests
 
 
-def test_a_page_works_on_after_a_restart(open_browser: OpenBrowser, own_site: Site) -> None:
+def test_a_page_works_on_after_a_restart(own_site: Site, open_browser: OpenBrowser) -> None:
     alice = open_browser(base_url=own_site.url).register()
     alice.page.goto("/home")
     alice.page.evaluate("window.isSamePage = true")
