@@ -53,6 +53,11 @@ class PartBody(PostBody):
         help_text="as in `POST /tweet`; a draft without a time may have a longer text, or none",
     )
     quote_of = IdField(required=False, help_text="the id of the tweet to quote")
+    key = TextField(
+        required=False,
+        max_length=64,
+        help_text="a draft stores it, so that you can recognize the part; the tweet does not",
+    )
     visibility = None  # type: ignore[assignment]  # DRF's way to remove a field
     recipient_ids = None  # type: ignore[assignment]
 

@@ -165,7 +165,7 @@ def _with_recipients(message: TweetRecord, *, previous: TweetRecord | None) -> T
 
 
 def _options_of(post: Json, audience: ThreadAudience) -> Options:
-    options = {name: value for name, value in post.items() if name != "content"}
+    options = {name: value for name, value in post.items() if name not in ("content", "key")}
     options["visibility"] = audience.visibility or None
     options["recipient_ids"] = audience.recipient_ids
     options["media_ids"] = list(map(int, post.get("media_ids", ())))

@@ -6,9 +6,7 @@ submit button saves that post, and then performs the action in the form field `d
 
 import re
 from contextlib import suppress
-from hashlib import sha256
 
-import orjson
 from django.contrib import messages
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import redirect
@@ -22,7 +20,7 @@ from hydration.shapes import Json
 from media import operations as media
 from tweets import operations as tweets
 from web import zones
-from web.forms import recipients, uploading
+from web.forms import draft_parts, recipients, uploading
 from web.forms.composer_form import (
     Destination,
     dump_hidden_attributes,
@@ -41,10 +39,6 @@ from web.pages.rendering import is_partial, render_page
 from web.views.drafts import publish
 from web.visitors import Request
 
-# The form field `opened` holds the digest of the post as it was when it was opened, or this value
-# if the post is not stored yet.
-_NEW_POST = "new"
-_OPENED_PATTERN = re.compile(_NEW_POST + "|[0-9a-f]{12}")
 # A new post copies these fields from the previous post.
 _INHERITED_FIELDS = ("content_warning", "language", "quote_policy")
 _EMPTY_MESSAGE = gettext_noop("write something first")
@@ -116,15 +110,12 @@ def _create(form: QueryDict, post: Json, destination: Destination) -> Json:
 def _save(request: Request, draft: Json, post: Json, destination: Destination) -> HttpResponse:
     """Saves the edited post in the draft, and performs the action of the clicked button.
 
-    The stored post is replaced only if it has not changed since it was opened. Otherwise both
-    versions are kept, so that an outdated page cannot overwrite newer text.
+    The stored post is replaced only if no other form has changed it since it was opened. Otherwise
+    both versions are kept, so that an outdated page cannot overwrite newer text.
     """
     form, posts = request.POST, draft["parts"]
-    index, is_new = _read_post_index(form, len(posts)), form.get("opened") == _NEW_POST
-    submitted_posts = [] if _is_blank(post) else [post]
-    stored_post = posts[index] if index < len(posts) else None
-    is_same = _without_reply_policy(stored_post or {}) == _without_reply_policy(post)
-    replaces = is_same or _digest(stored_post) == form.get("opened")
+    index, replaces, has_conflict, key = draft_parts.find_place(posts, post, form)
+    submitted_posts = [] if _is_blank(post) else [post | {"key": key}]
     before, after = posts[:index], posts[index + replaces :]
     new_posts = [
         *before,
@@ -135,7 +126,7 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
         raise Invalid(_(_EMPTY_MESSAGE))
 
     # The form of each post shows the thread's reply policy, which only the first post stores.
-    new_posts = list(map(_without_reply_policy, new_posts))
+    new_posts = list(map(draft_parts.without_reply_policy, new_posts))
     reply_policy = form.get("reply_policy", posts[0].get("reply_policy"))
     if reply_policy and not destination.reply_to:
         new_posts[0]["reply_policy"] = reply_policy
@@ -151,7 +142,7 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
             recipient_ids=destination.recipient_ids,
         )
 
-    if not (replaces or is_new):
+    if has_conflict:
         if submitted_posts:
             messages.error(request, str(_CONFLICT_MESSAGE))
         return redirect(f"{draft_url(draft)}?part={index}")
@@ -172,7 +163,7 @@ def _redirect_after_save(draft: Json, action: str, *, next_index: int) -> HttpRe
     if match := re.fullmatch(r"(before|after)-([0-9]{1,2})", action):
         return redirect(f"{url}?part={int(match[2]) + (next_index if match[1] == 'after' else 0)}")
     targets = {
-        "add": f"{url}?part={next_index}&opened={_NEW_POST}",
+        "add": f"{url}?part={next_index}&opened={draft_parts.name_new_post()}",
         "remove": f"{url}?part={max(next_index - 1, 0)}",
         "schedule": f"{url}/schedule",
     }
@@ -197,8 +188,12 @@ def _handle_missing_draft(
 
 
 def _open(request: Request, draft: Json) -> HttpResponse:
-    posts, is_new = draft["parts"], request.GET.get("opened") == _NEW_POST
-    index = _read_post_index(request.GET, len(posts) if is_new else len(posts) - 1)
+    posts, opened = draft["parts"], request.GET.get("opened", "")
+    opened = opened if draft_parts.OPENED_PATTERN.fullmatch(opened) else ""
+    index = draft_parts.find_saved(posts, opened)
+    is_new = index is None and draft_parts.is_new(opened)
+    if index is None:
+        index = draft_parts.read_index(request.GET, len(posts) if is_new else len(posts) - 1)
     previous = posts[max(index - 1, 0)]
     post = {name: previous.get(name, "") for name in _INHERITED_FIELDS} if is_new else posts[index]
     form = {"language": "", **post, "quote": post.get("quote_of")}
@@ -220,23 +215,29 @@ def _open(request: Request, draft: Json) -> HttpResponse:
         "lost_quote": form["quote"] and not context["quoted"],
         "is_stored": True,
     }
-    if _OPENED_PATTERN.fullmatch(request.GET.get("opened", "")):
-        # The URL refers to an autosave in the browser, which may be older than the draft's current
-        # posts.
-        return _render_draft(request, draft, request.GET, context)
-    return _render_draft(request, draft, {"part": str(index), "opened": _digest(post)}, context)
+    position = {"part": str(index), "opened": opened if is_new else draft_parts.digest(post)}
+    # The URL may name an autosave that is older than the draft's current posts.
+    autosave = _name_autosave(draft, request.GET) if opened else ""
+    response = _render_draft(request, draft, position, context, autosave=autosave)
+    response["Cache-Control"] = "no-store"  # Back must not show an earlier version
+    return response
 
 
 def _render_draft(
-    request: Request, draft: Json | None, form: Json, context: Json, status: int = 200
+    request: Request,
+    draft: Json | None,
+    form: Json,
+    context: Json,
+    status: int = 200,
+    autosave: str = "",
 ) -> HttpResponse:
     if draft is None:
         return render_page(request, "compose.html", status=status, **context)
     presented_draft = present(draft, zones.choose(request))
-    index, opened = _read_post_index(form, len(draft["parts"])), form.get("opened", "")
+    index, opened = draft_parts.read_index(form, len(draft["parts"])), form.get("opened", "")
     before, after = (
         presented_draft["parts"][:index],
-        presented_draft["parts"][index + (opened != _NEW_POST) :],
+        presented_draft["parts"][index + (not draft_parts.is_new(opened)) :],
     )
     context |= {
         "draft": presented_draft,
@@ -245,7 +246,7 @@ def _render_draft(
         "before": before,
         "after": after,
         "is_full": len(before + after) + 1 >= MAX_THREAD_POSTS,
-        "autosave": f"{draft['id']}-{_read_post_index(form, MAX_THREAD_POSTS)}-{opened}",
+        "autosave": autosave or _name_autosave(draft, form),
     }
     if index:
         context["label"] = _("Continue your thread")
@@ -282,18 +283,10 @@ def _without_uploads_of(others: list[Json], post: Json) -> Json:
     return post | {"media_ids": [id for id in post["media_ids"] if id not in used_ids]}
 
 
-def _without_reply_policy(post: Json) -> Json:
-    return {name: value for name, value in post.items() if name != "reply_policy"}
-
-
-def _read_post_index(form: Json, max_index: int) -> int:
-    text = form.get("part", "")
-    return min(int(text), max_index) if re.fullmatch("[0-9]{1,2}", text) else 0
+def _name_autosave(draft: Json, form: Json) -> str:
+    index = draft_parts.read_index(form, MAX_THREAD_POSTS)
+    return f"{draft['id']}-{index}-{form.get('opened', '')}"
 
 
 def _is_blank(post: Json) -> bool:
     return not any(post.get(name) for name in ("content", "media_ids", "poll", "quote_of"))
-
-
-def _digest(post: Json | None) -> str:
-    return sha256(orjson.dumps(post, option=orjson.OPT_SORT_KEYS)).hexdigest()[:12]

@@ -28,6 +28,7 @@ for (const start of features) {
 // These modules load at their first use.
 function startOnDemand() {
   if (document.querySelector("[data-field]")) import("./returned_texts.js");
+  if (document.querySelector("[data-zone]")) import("./zones.js");
   if (navigator.share) import("./share.js");
   if (hasAutosave("outbox")) import("./outbox.js"); // messages that an earlier page has not sent yet
   document.addEventListener("mousemove", () => import("./prefetch.js").catch(() => {}), { once: true });

@@ -7,10 +7,11 @@ import { growFields } from "./growing.js";
 import { gettext } from "./i18n.js";
 import { fetchLengths, measure } from "./length.js";
 import { fillPoll, readPoll } from "./poll_fields.js";
+import { holdForm } from "./single_submit.js";
 import { toast } from "./toast.js";
 
 const DEBOUNCE_MS = 120;
-const AUTOSAVE_FIELDS = ["content", "visibility", "content_warning", "language", "key", "to_names", "reply_policy", "quote_policy"];
+const AUTOSAVE_FIELDS = ["content", "visibility", "content_warning", "language", "key", "opened", "to_names", "reply_policy", "quote_policy"];
 const DIALOG_SUFFIX = "-dialog";
 const CHANGED_MESSAGE = gettext("Not posted yet, because you changed it");
 const MENTION_OR_URL_PATTERN = /[@＠][\w.-]+|https?:\/\/\S+/g;
@@ -32,6 +33,7 @@ function restoreForm(form, key) {
   const autosave = readAutosave(key);
   if (!("content" in autosave)) return;
   form.classList.add("used");
+  autosave.opened ??= key.split("-")[2];
   for (const name of AUTOSAVE_FIELDS) {
     const field = form.elements[name];
     if (!field) continue; // a reply has no reply policy
@@ -52,7 +54,7 @@ function saveForm(form, key) {
   const hasText = isTyped(form.elements.content) || isTyped(form.elements.content_warning);
   const attachments = listAttachments(form);
   const poll = readPoll(form);
-  if (!attachments.length && !poll && !hasText) return dropAutosave(key);
+  if (!attachments.length && !poll && !hasText && !form.elements.opened) return dropAutosave(key);
   const autosave = Object.fromEntries(AUTOSAVE_FIELDS.map((name) => [name, form.elements[name]?.value]));
   writeAutosave(key, { ...autosave, to: readRecipients(form), pictures: attachments, poll, sensitive: form.elements.sensitive.checked, without_preview: form.elements.without_preview?.checked });
 }
@@ -264,7 +266,8 @@ function prepare(form) {
   const topic = (form.dataset.topic = form.dataset.autosave);
   if (form.closest("dialog") && !form.elements.opened) form.dataset.autosave += DIALOG_SUFFIX;
   const key = form.dataset.autosave;
-  if (form.elements.opened?.value === "new") import("./next_part.js").then(({ saveOnLeaving }) => saveOnLeaving(form));
+  form.autocomplete = "off"; // after Back, the browser's copy may be older than the autosave
+  if (form.elements.opened?.value.startsWith("new")) import("./next_part.js").then(({ saveOnLeaving }) => saveOnLeaving(form));
   // The form stays expanded, or the page would move under the next press.
   for (const name of ["focusin", "input", "uploads"]) form.addEventListener(name, () => form.classList.add("used"));
   startAudience(form);
@@ -276,9 +279,13 @@ function prepare(form) {
   if (textarea.autofocus) textarea.selectionStart = textarea.value.length;
   startTypingAids(form);
   waitForUploads(form);
-  // Another page may have written the autosave while the browser cached this page for Back.
+  // Another page may have changed the autosave or the draft while the browser cached this page for Back.
+  let savedAt;
+  window.addEventListener("pagehide", () => (savedAt = readOwnAutosave(key)?.savedAt));
   window.addEventListener("pageshow", ({ persisted }) => {
-    if (!persisted || !form.isConnected || !isEmpty(form)) return;
+    if (!persisted || !form.isConnected) return;
+    if (form.elements.opened || (savedAt && savedAt !== readOwnAutosave(key)?.savedAt)) return location.reload();
+    if (!isEmpty(form)) return;
     restoreForm(form, key);
     setLabel(form);
     updateCounter(form);
@@ -310,7 +317,8 @@ function prepare(form) {
     if (!detail.successful) return;
     dropPostedAutosaves(form);
     const nextUrl = detail.xhr.getResponseHeader("X-Location");
-    const isContinued = nextUrl?.endsWith("opened=new");
+    const isContinued = nextUrl?.includes("opened=new");
+    if (form.elements.opened || isContinued) holdForm(form);
     if (form.elements.opened && !isContinued) {
       setSending(form, true); // until the next page has loaded
       if (form.closest("dialog")) await closeDialog();

@@ -12,11 +12,11 @@ const LOADING_HTML = `<div class="bar"><h2 id="dialog-title">${gettext("Loadingâ
 const dialog = document.getElementById("dialog");
 let controller = new AbortController();
 let backNavigation = Promise.resolve();
-let isGuarded = false;
+export let isGuarded = false;
 
 // Makes the dialog ask before it closes, because text would be lost.
 export const guardDialog = () => (isGuarded = true);
-const mayClose = () => !isGuarded || confirm(gettext("Discard what you typed?"));
+export const mayClose = () => !isGuarded || confirm(gettext("Discard what you typed?"));
 
 // Resolves when the history is back at the page's entry. Going back would cancel a pending navigation.
 export function closeDialog() {
@@ -52,31 +52,24 @@ async function openDialog(url) {
   (earlyField || dialog).focus(); // otherwise a typed space would press the close button
 
   const composer = import("./composer.js").catch(() => {}); // pages without a composer don't load it
-  const forms = import("./dialog_forms.js").catch(() => {});
+  const formsLoad = import("./dialog_forms.js").catch(() => {});
   const response = await request(url, { signal }).catch(() => {});
   const html = await response?.text().catch(() => {});
-  const isReady = (await forms) && (!html?.includes('class="counter"') || (await composer));
+  const forms = await formsLoad;
+  const isReady = forms && (!html?.includes('class="counter"') || (await composer));
   if (signal.aborted) return;
-  if (html && isReady && response.ok && !response.redirected) return fill(html, earlyField);
+  if (html && isReady && response.ok && !response.redirected) return forms.fill(html, earlyField);
   await closeDialog();
   if (html === undefined) return toast(gettext("You seem to be offline. Try again."), { role: "alert" });
   if (response.ok || response.status === 401 || response.status === OUTDATED_STATUS) return location.assign(url);
   toast(readReason(response), { role: "alert" });
 }
 
-// The early field stays until the form's field has the focus, so that the keyboard stays open.
-function fill(html, earlyField) {
-  for (const child of [...dialog.children]) if (child !== earlyField) child.remove();
-  dialog.insertAdjacentHTML("afterbegin", html);
-  dialog.removeAttribute("aria-busy");
-  window.htmx.process(dialog);
-  window.htmx.trigger(dialog, "htmx:load");
-  const firstField = dialog.querySelector("textarea, .field input, [data-cancel]");
-  firstField?.focus();
-  if (earlyField) earlyField.remove();
-  if (!firstField?.matches("textarea")) return;
-  firstField.setRangeText(earlyField.value ?? "", firstField.textLength, firstField.textLength, "end");
-  if (earlyField.value) firstField.dispatchEvent(new Event("input", { bubbles: true }));
+// A thread changes the URL without loading a page, so Back and Forward may have to load it.
+function followUrl() {
+  const form = document.querySelector("main [name=opened]")?.form;
+  if (form?.getAttribute("action") === location.pathname.match(/^\/drafts\/\d+$/)?.[0]) return;
+  import("./next_part.js").then(({ saveAndReload }) => saveAndReload(form), () => location.reload());
 }
 
 function urlOf(opener) {
@@ -89,15 +82,7 @@ export function startDialog() {
   if (history.state?.dialog) history.replaceState(null, ""); // the page was reloaded
   dialog.tabIndex = -1;
   window.addEventListener("popstate", () => (mayClose() ? dialog.close() : history.pushState({ dialog: true }, "")));
-  window.addEventListener("beforeunload", (event) => isGuarded && event.preventDefault());
-  // A page can't prevent a second "cancel" in a row, but it can prevent the Escape keydown.
-  for (const name of ["keydown", "cancel"]) {
-    dialog.addEventListener(name, (event) => {
-      if (!isGuarded || event.defaultPrevented || event.isComposing || (name === "keydown" && event.key !== "Escape")) return;
-      event.preventDefault();
-      if (mayClose()) closeDialog();
-    });
-  }
+  window.addEventListener("popstate", followUrl);
   dialog.addEventListener("close", () => dialog.open || closeDialog());
   let pressTarget; // a selection of text may end outside the dialog
   document.addEventListener("pointerdown", ({ target }) => (pressTarget = target));

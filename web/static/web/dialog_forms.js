@@ -1,5 +1,5 @@
-// Updates the page after a form in the dialog has succeeded, and asks before typed text is discarded.
-import { closeDialog, guardDialog } from "./dialog.js";
+// Shows a form in the dialog, updates the page after it has succeeded, and asks before typed text is discarded.
+import { closeDialog, guardDialog, isGuarded, mayClose } from "./dialog.js";
 import { gettext, pgettext } from "./i18n.js";
 import { toast } from "./toast.js";
 import { handlers } from "./updates.js";
@@ -45,6 +45,21 @@ const SUCCESS_HANDLERS = {
   },
 };
 
+// The early field stays until the form's field has the focus, so that the keyboard stays open.
+export function fill(html, earlyField) {
+  for (const child of [...dialog.children]) if (child !== earlyField) child.remove();
+  dialog.insertAdjacentHTML("afterbegin", html);
+  dialog.removeAttribute("aria-busy");
+  window.htmx.process(dialog);
+  window.htmx.trigger(dialog, "htmx:load");
+  const firstField = dialog.querySelector("textarea, .field input, [data-cancel]");
+  firstField?.focus();
+  if (earlyField) earlyField.remove();
+  if (!firstField?.matches("textarea")) return;
+  firstField.setRangeText(earlyField.value ?? "", firstField.textLength, firstField.textLength, "end");
+  if (earlyField.value) firstField.dispatchEvent(new Event("input", { bubbles: true }));
+}
+
 export async function finishInDialog(form, fields) {
   await closeDialog();
   const [, subjectPath, action] = form.getAttribute("action").match(/(.*)\/(\w+)$/);
@@ -57,3 +72,12 @@ export async function finishInDialog(form, fields) {
 dialog.addEventListener("input", ({ target }) => {
   if (target.matches(".form :is(textarea, input:not([type=radio], [type=checkbox]))")) guardDialog();
 });
+window.addEventListener("beforeunload", (event) => isGuarded && event.preventDefault());
+// A page can't prevent a second "cancel" in a row, but it can prevent the Escape keydown.
+for (const name of ["keydown", "cancel"]) {
+  dialog.addEventListener(name, (event) => {
+    if (!isGuarded || event.defaultPrevented || event.isComposing || (name === "keydown" && event.key !== "Escape")) return;
+    event.preventDefault();
+    if (mayClose()) closeDialog();
+  });
+}

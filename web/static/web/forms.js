@@ -1,11 +1,13 @@
 // Forms are sent without a new entry in the history, so Back never shows a refused or saved form.
 import { closeDialog } from "./dialog.js";
+import { holdForm } from "./single_submit.js";
 
 const SAVED_STATUS = 204;
 const SIGNED_OUT_STATUS = 401;
 const REFUSED_STATUS = 422;
 
 async function finish(form, { xhr, requestConfig }) {
+  holdForm(form); // until the next page has loaded
   if (!form.closest("dialog")) return location.replace(xhr.getResponseHeader("X-Location"));
   const { finishInDialog } = await import("./dialog_forms.js"); // the dialog has loaded it
   finishInDialog(form, requestConfig.formData);

@@ -1,7 +1,7 @@
 // Opens the form for a thread's next post. "Add to thread" replaces only the form and not the page,
 // because keystrokes during a page load would be lost.
 import { uploadsOf } from "./attachments.js";
-import { dropAutosave, hasAutosave, writeAutosave } from "./autosave.js";
+import { dropAutosave, hasAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
 import { gettext, language } from "./i18n.js";
 import { readReason } from "./reasons.js";
 import { request } from "./requests.js";
@@ -49,9 +49,9 @@ export function saveOnLeaving(form) {
 }
 
 async function saveAndNotify(form) {
-  const [draftUrl, index] = [form.getAttribute("action"), form.elements.part.value];
+  const draftUrl = form.getAttribute("action");
   const problem = await save(form);
-  if (problem) toast(problem, { link: `${draftUrl}?part=${index}&opened=new`, label: gettext("Open it"), role: "alert" });
+  if (problem) toast(problem, { link: draftUrl, label: gettext("Open it"), role: "alert" });
   else toast(gettext("Draft saved"), { link: draftUrl, label: gettext("View") });
 }
 
@@ -65,8 +65,9 @@ async function save(form) {
   if (hasUploadIn("failed")) return gettext("Your last part is not in the draft: an upload has failed");
   const body = new FormData(form); // ten descriptions can exceed the size of a plain form
   body.set("do", "save");
+  const savedAt = readOwnAutosave(autosave)?.savedAt;
   const response = await request(form.getAttribute("action"), { method: "POST", body }).catch(() => {});
-  if (response?.ok) return dropAutosave(autosave);
+  if (response?.ok) return savedAt === readOwnAutosave(autosave)?.savedAt ? dropAutosave(autosave) : undefined; // the user may have typed on
   if (!response) return gettext("Your last part is not in the draft: you seem to be offline");
   const reason = readReason(response, "");
   if (!reason) return gettext("Your last part is not in the draft: your session has ended");
@@ -83,13 +84,12 @@ async function addStyles(page) {
 
 // Sets the URL so that a reload opens the draft at this post, and Back returns to the page where the thread began.
 function updateUrl(url, form) {
-  const { pathname } = location;
-  if (form.closest("dialog") || /^\/(compose|drafts)/.test(pathname)) return history.replaceState(history.state, "", url);
-  history.pushState(null, "", url);
-  window.addEventListener("popstate", async () => {
-    if (location.pathname !== pathname) return;
-    const openForm = document.querySelector("main .composer:has([name=opened])");
-    if (openForm) await save(openForm);
-    location.reload();
-  });
+  if (form.closest("dialog") || /^\/(compose|drafts)/.test(location.pathname)) history.replaceState(history.state, "", url);
+  else history.pushState(null, "", url);
+}
+
+// Back or Forward has changed only the URL, which now names another page.
+export async function saveAndReload(form) {
+  if (form) await save(form);
+  location.reload();
 }

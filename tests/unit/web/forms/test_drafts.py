@@ -87,7 +87,7 @@ def test_a_part_that_cannot_be_saved_is_shown_again(composer: Any) -> None:
 
 def test_an_outdated_page_loses_no_text(composer: Any) -> None:
     page = press(press(composer, "add", content="first"), "before-0")
-    press(page, "save", content="from the phone")
+    press(page.client.get(f"/drafts/{Draft.objects.get().id}"), "save", content="from the phone")
 
     assert "changed elsewhere" in press(page, content="from the desk").text
     assert (drafted(), posted()) == (["from the desk", "from the phone"], [])
@@ -95,6 +95,44 @@ def test_an_outdated_page_loses_no_text(composer: Any) -> None:
     press(page.client.get(f"/drafts/{Draft.objects.get().id}/delete"))
     assert "Your text is kept" in press(page, content="later").text
     assert (drafted(), posted()) == (["later"], [])
+
+
+def test_a_form_that_is_saved_twice_replaces_its_own_part(composer: Any) -> None:
+    page = press(composer, "add", content="first")
+
+    press(page, "save", content="second, half")
+    press(page, "save", content="second, whole")
+
+    assert drafted() == ["first", "second, whole"]
+
+
+def test_the_url_of_a_new_part_opens_it_once_it_is_stored(composer: Any) -> None:
+    page = press(composer, "add", content="first")
+    press(page, "save", content="second, half")
+
+    reopened = page.client.get(page.redirect_chain[-1][0])
+
+    assert "second, half</textarea>" in reopened.text
+    assert reopened["Cache-Control"] == "no-store"
+    press(press(reopened, "add", content="second, whole"), content="third")
+    assert posted() == ["first", "second, whole", "third"]
+
+
+def test_a_new_part_that_was_edited_elsewhere_is_not_overwritten(composer: Any) -> None:
+    page = press(composer, "add", content="first")
+    press(page, "save", content="second")
+    press(page.client.get(page.redirect_chain[-1][0]), "save", content="from the phone")
+
+    assert "changed elsewhere" in press(page, content="from the desk").text
+    assert drafted() == ["first", "from the desk", "from the phone"]
+
+
+def test_a_new_part_may_repeat_the_next_one(composer: Any) -> None:
+    page = press(press(composer, "add", content="first"), "before-0", content="again")
+
+    press(press(page, "add"), content="again")
+
+    assert posted() == ["first", "again", "again"]
 
 
 def test_a_part_of_typed_names_is_kept(composer: Any) -> None:
