@@ -1,5 +1,8 @@
 """The header that lets a client retry a write safely."""
 
+from hashlib import sha256
+
+from django.http import QueryDict
 from django.utils.translation import gettext as _
 from drf_spectacular.utils import OpenApiParameter
 
@@ -25,6 +28,15 @@ def key_header(on_repeat: str) -> OpenApiParameter:
             "The same key with another request is refused (422)."
         ),
     )
+
+
+def derive_form_key(form: QueryDict) -> str | None:
+    """Derives a key from a form's random field `key` and its values, except the password.
+
+    A form that is sent again thus repeats its key, and a form that was changed has another one.
+    """
+    values = [field for field in form.lists() if field[0] != "password"]
+    return sha256(ascii(values).encode()).hexdigest() if form.get("key") else None
 
 
 def check_key(key: str) -> None:

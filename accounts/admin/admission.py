@@ -9,7 +9,7 @@ from django import forms
 from django.conf import settings
 from django.contrib import admin, messages
 from django.db.models import DateTimeField, Model, QuerySet
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponse
 from django.template.loader import render_to_string
 from django.utils import timezone
 from django.utils.html import format_html
@@ -24,6 +24,7 @@ from django.utils.translation import (
 )
 
 from accounts import permissions, services
+from accounts.admin.adding import AddOnceAdmin
 from accounts.models import Application, Invitation, RefusedDomain, User
 from accounts.selectors.invitations import is_unauthorized
 from accounts.selectors.waiting import APPROVE_PERMISSION
@@ -145,7 +146,7 @@ class FutureTimeField(DateTimePickerField):
 
 
 @admin.register(Invitation)
-class InvitationAdmin(AdmissionAdmin):
+class InvitationAdmin(AddOnceAdmin, AdmissionAdmin):
     staff_may = permissions.STAFF_MAY["invitation"]
     list_display = ("link", "note", "num_uses", "max_uses", "expires_at", "created_by")
     list_display_links = None
@@ -179,7 +180,12 @@ class InvitationAdmin(AdmissionAdmin):
     def save_model(self, request: HttpRequest, obj: Invitation, form: Any, change: bool) -> None:
         obj.created_by = str(request.user)
         super().save_model(request, obj, form, change)
+
+    def response_add(
+        self, request: HttpRequest, obj: Invitation, post_url_continue: str | None = None
+    ) -> HttpResponse:
         self.message_user(request, format_html(_("Send this link: {link}"), link=self.link(obj)))
+        return super().response_add(request, obj, post_url_continue)
 
 
 class DomainField(forms.CharField):

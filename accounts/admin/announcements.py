@@ -12,13 +12,14 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext
 
 from accounts import permissions, services
+from accounts.admin.adding import AddOnceAdmin, KeyedForm
 from accounts.admin.site_profile import ProfileInvalidatingAdmin
 from accounts.models import Announcement
 from common.admin import DateTimePickerField, MultilineField
 from common.text import markdown
 
 
-class AnnouncementForm(forms.ModelForm):  # type: ignore[type-arg]
+class AnnouncementForm(KeyedForm):
     mark_unread = forms.BooleanField(
         label=gettext_lazy("Show again"),
         required=False,
@@ -50,7 +51,7 @@ class AnnouncementForm(forms.ModelForm):  # type: ignore[type-arg]
 
 
 @admin.register(Announcement)
-class AnnouncementAdmin(ProfileInvalidatingAdmin):
+class AnnouncementAdmin(AddOnceAdmin, ProfileInvalidatingAdmin):
     staff_may = permissions.STAFF_MAY["announcement"]
     form = AnnouncementForm
     list_display = ("__str__", "state", "starts_at", "ends_at")

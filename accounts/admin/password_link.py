@@ -12,10 +12,11 @@ from accounts.admin.member_tasks import MemberTask, ReasonForm
 from accounts.models import User
 from accounts.services.auth.password_links import (
     check_link_allowed,
+    describe_link_state,
+    find_repeated_link,
     has_exclusive_link,
     make_password_link,
 )
-from common.errors import Conflict
 
 
 def describe_voided_link(member: User) -> str:
@@ -44,21 +45,18 @@ class MakePasswordLink(MemberTask):
 
     def check(self) -> None:
         check_link_allowed(self.member, maker=self.actor)
-        # Reloading the page with the link sends its form again, which would void that link.
-        epoch = str(self.member.session_epoch)
-        if self.request.POST.get("epoch", epoch) != epoch:
-            raise Conflict(
-                _(
-                    "no new link was made, because this form is out of date. A link that you have "
-                    "copied still works, unless it was used or replaced"
-                )
-            )
+
+    def render(self, **context: Any) -> HttpResponse:
+        return super().render(state=describe_link_state(self.member), **context)
 
     def perform(self, values: dict[str, Any]) -> HttpResponse:
         """Shows the link in this response only, so that no cookie or table holds it."""
-        token = make_password_link(
-            user_id=self.member.id, maker=self.actor, is_stolen=values["is_stolen"]
-        )
-        self.log(gettext_noop("Made a password link"), values["reason"])
+        state = self.request.POST.get("state", describe_link_state(self.member))
+        token = find_repeated_link(user_id=self.member.id, maker=self.actor, seen_state=state)
+        if token is None:
+            token = make_password_link(
+                user_id=self.member.id, maker=self.actor, is_stolen=values["is_stolen"]
+            )
+            self.log(gettext_noop("Made a password link"), values["reason"])
         url = self.request.build_absolute_uri(f"{settings.SITE_URL}/forgot?link={token}")
         return self.render(link=url)

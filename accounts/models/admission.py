@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
+from accounts.models.owned import Keyed
 from accounts.usernames import MAX_LENGTH
 
 
@@ -20,7 +21,7 @@ def in_a_week() -> datetime:
     return timezone.now() + timedelta(days=7)
 
 
-class Invitation(models.Model):
+class Invitation(Keyed):
     """A link that admits users at once, even if registration is closed or needs approval."""
 
     code = models.CharField(max_length=32, unique=True, default=new_code, editable=False)

@@ -7,6 +7,7 @@ from django.utils import timezone
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy
 
+from accounts.models.owned import Keyed
 from accounts.models.users import User
 
 
@@ -18,7 +19,7 @@ class AnnouncementQuerySet(models.QuerySet["Announcement"]):
         return self.started().exclude(ends_at__lte=timezone.now())
 
 
-class Announcement(models.Model):
+class Announcement(Keyed):
     # in Markdown
     text = models.TextField(gettext_lazy("Text"), max_length=2000)
     starts_at = models.DateTimeField(gettext_lazy("Starts at"), default=timezone.now)

@@ -15,17 +15,24 @@ from grpc_services.domain.constants import MAX_LIST_NAME_LENGTH
 MAX_PHRASE_LENGTH = 100
 
 
-class Owned(models.Model):
+class Keyed(models.Model):
+    """The base of rows that a repeated request must not create again."""
+
+    # Both fields are empty if the request that created the row did not have an idempotency key.
+    idempotency_key = models.TextField(blank=True, default="")
+    request_digest = models.TextField(blank=True, default="")
+
+    class Meta:
+        abstract = True
+
+
+class Owned(Keyed):
     """The base of rows that are limited in number per user. Writers lock the user's row."""
 
     id = models.BigIntegerField(primary_key=True)
     user = models.ForeignKey(
         User, on_delete=models.DO_NOTHING, related_name="+", db_constraint=False, db_index=False
     )
-    # The next two fields identify the request that created the row. They are empty if the request
-    # did not have an idempotency key.
-    idempotency_key = models.TextField(blank=True, default="")
-    request_digest = models.TextField(blank=True, default="")
 
     class Meta:
         abstract = True

@@ -1,5 +1,6 @@
 """Renders a template with the context that every page needs."""
 
+import secrets
 from contextlib import suppress
 from functools import cache
 from typing import Any
@@ -58,6 +59,7 @@ def render_page(
         # Each form names its version and its user, so that it is refused after an upgrade, or if
         # another user has logged in since.
         "page_fields": format_html(_HIDDEN_FIELD, VERSION_FIELD, page_version()),
+        "make_form_key": secrets.token_hex,
         # A reload would lose what this page shows, such as a refused text or recovery codes.
         "is_irreplaceable": request.method == "POST" or bool(request.saved_form),
         "live_position": request.live_position,

@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.http.query_flags import QUERY_TRUE
+from common.idempotency import derive_form_key
 from feed import operations as feed
 from grpc_services.domain.constants import MAX_LISTS
 from hydration.shapes import Json
@@ -27,7 +28,7 @@ def overview(request: Request) -> HttpResponse:
     name = submitted_or_saved_form(request).get("name", "")
 
     def save() -> HttpResponse:
-        return redirect(f"/l/{accounts.create_list(name)['list']['id']}/members")
+        return redirect(f"/l/{_create_list(request, name)}/members")
 
     return handle_form(request, "lists.html", save, lists=_read_lists(), typed=name)
 
@@ -135,12 +136,16 @@ def choose_for_user(request: Request, name: str) -> HttpResponse:
         for list_id in chosen_ids - current_ids:
             accounts.add_member(list_id, user["id"])
         if new_name:
-            accounts.add_member(accounts.create_list(new_name)["list"]["id"], user["id"])
+            accounts.add_member(_create_list(request, new_name), user["id"])
         messages.success(request, _("Your lists are saved."))
         return redirect(f"/@{user['username']}")
 
     context = {"user": user, "lists": _read_lists(), "chosen": chosen_ids, "typed": new_name}
     return handle_form(request, "list_choice.html", save, back=f"/@{name}", **context)
+
+
+def _create_list(request: Request, name: str) -> str:
+    return str(accounts.create_list(name, derive_form_key(request.POST))["list"]["id"])
 
 
 def _read_lists(member_id: str | None = None) -> list[Json]:

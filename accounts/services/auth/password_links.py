@@ -1,6 +1,7 @@
 """Links with which an administrator lets a member choose a new password, without any mail."""
 
 import secrets
+from datetime import timedelta
 
 from django.core import signing
 from django.utils import timezone
@@ -20,6 +21,8 @@ from common.limits.periods import PASSWORD_LINK_LIFETIME
 from common.times import format_time, parse_time
 
 _SALT = "accounts.password_links"
+# A repeated request gets a newly signed token, which outlives the first one by this time at most.
+_REPEAT_PERIOD = timedelta(minutes=1)
 
 
 def check_link_allowed(user: User, *, maker: User) -> None:
@@ -56,6 +59,40 @@ def make_password_link(*, user_id: int, maker: User, is_stolen: bool = False) ->
         if is_stolen:
             record_intervention(user, Intervention.DISABLED_PASSWORD, maker=maker.username)
         warn_owner("password_disabled" if is_stolen else "password_link", user)
+    return _sign(user, maker)
+
+
+def describe_link_state(user: User) -> str:
+    """Returns a value that changes with each new link, and whenever a link becomes void."""
+    return f"{user.session_epoch} {len(user.password_links or ())}"
+
+
+def find_repeated_link(*, user_id: int, maker: User, seen_state: str) -> str | None:
+    """Locks the member, and returns the token if the same form has just made a link.
+
+    `seen_state` is the `describe_link_state` from when the form was opened. Returns None if it is
+    current, and raises `Conflict` if a new link could void one that was already passed on.
+    """
+    user: User | None = User.objects.local().lock(user_id).get(user_id)
+    if user is None or seen_state == describe_link_state(user):
+        return None
+    links = user.password_links or []
+    if (
+        links
+        and seen_state == f"{user.session_epoch - 1} {len(links) - 1}"
+        and links[-1]["maker"] == maker.username
+        and parse_time(links[-1]["made_at"]) > timezone.now() - _REPEAT_PERIOD
+    ):
+        return _sign(user, maker)
+    raise Conflict(
+        _(
+            "no new link was made, because this form is out of date. A link that you have "
+            "copied still works, unless it was used or replaced"
+        )
+    )
+
+
+def _sign(user: User, maker: User) -> str:
     return signing.dumps([user.id, user.session_epoch, maker.id], salt=_SALT)
 
 

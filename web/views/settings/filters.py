@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy
 from accounts import operations as accounts
 from common.errors import Malformed, NotFound
 from common.http.pagination import MAX_LIMIT
+from common.idempotency import derive_form_key
 from hydration.shapes import Json
 from operations.json_types import Tweet
 from tweets import operations as tweets
@@ -37,7 +38,8 @@ def overview(request: Request) -> HttpResponse:
     """Lists the muted words. If opened from a tweet, it suggests that tweet's first hashtag."""
 
     def save() -> HttpResponse:
-        phrase = accounts.create_filter(**_read_fields(request))["filter"]["phrase"]
+        key = derive_form_key(request.POST)
+        phrase = accounts.create_filter(key, **_read_fields(request))["filter"]["phrase"]
         messages.success(request, _("You muted “%(phrase)s”.") % {"phrase": phrase})
         return redirect_back(request, _PAGE_URL)
 

@@ -12,6 +12,7 @@ from archives import operations as archives
 from common.errors import Forbidden, Invalid, NotFound, ServiceError, Unauthenticated
 from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
+from common.idempotency import derive_form_key
 from common.limits.media import MAX_ARCHIVE_BYTES
 from common.storage import uploads
 from web.display.archive_jobs import describe_job, translate_problem
@@ -29,7 +30,7 @@ _PAGE_URL = "/settings/data"
 def overview(request: Request) -> HttpResponse:
     def start() -> None:
         try:
-            archives.start_export(request.POST.get("password"))
+            archives.start_export(request.POST.get("password"), derive_form_key(request.POST))
         except Forbidden as error:
             field = "password" if "password" in request.POST else "session"
             problem = error.fields.get(field, [error.message])[0]

@@ -15,6 +15,7 @@ from selectolax.lexbor import LexborHTMLParser
 from accounts import services
 from accounts.models import EmailState, Identity, User
 from accounts.selectors.own_data import OWN_DATA
+from common.times import format_time
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.features.factors import enrol
 from tests.support.features.mailbox import deliver
@@ -71,14 +72,40 @@ def test_making_a_link_ends_sessions_warns_and_is_recorded_without_the_link(
     assert profile["last_seen_on"]
 
 
-def test_reloading_the_page_leaves_the_link_working(browser: Client, alice: User) -> None:
-    path = f"/admin/accounts/user/{alice.id}/password_link/"
-    [epoch] = LexborHTMLParser(browser.get(path).text).css("[name=epoch]")
-    form = {"reason": "She called.", "epoch": epoch.attributes["value"]}
+def open_form(browser: Client, user: User) -> tuple[str, dict[str, str | None]]:
+    path = f"/admin/accounts/user/{user.id}/password_link/"
+    [state] = LexborHTMLParser(browser.get(path).text).css("[name=state]")
+    return path, {"reason": "She called.", "state": state.attributes["value"]}
+
+
+def test_a_form_that_is_sent_twice_shows_its_one_link(browser: Client, alice: User) -> None:
+    path, form = open_form(browser, alice)
+    browser.post(path, form)
+
     [url] = LexborHTMLParser(browser.post(path, form).text).css(".invitation")
+
+    assert LogEntry.objects.count() == 1
+    assert User.objects.get(id=alice.id).session_epoch == alice.session_epoch + 1
+    assert use_link(url.text().partition("link=")[2]).status_code == 200
+    assert "No new link was made" in browser.post(path, form).text
+
+
+def test_a_later_reload_leaves_the_link_working(browser: Client, alice: User) -> None:
+    path, form = open_form(browser, alice)
+    [url] = LexborHTMLParser(browser.post(path, form).text).css(".invitation")
+    record = {"maker": "founder", "made_at": format_time(timezone.now() - timedelta(minutes=2))}
+    User.objects.filter(id=alice.id).update(password_links=[record])
 
     assert "No new link was made" in browser.post(path, form).text
     assert use_link(url.text().partition("link=")[2]).status_code == 200
+
+
+def test_an_outdated_form_shows_no_link_that_it_did_not_make(browser: Client, alice: User) -> None:
+    link = make_link(browser, alice)
+    path, form = open_form(browser, alice)
+    use_link(link)
+
+    assert "No new link was made" in browser.post(path, form).text
 
 
 def test_a_used_link_says_so_before_it_asks_for_a_password(browser: Client, alice: User) -> None:
