@@ -96,7 +96,7 @@ def start_import(
     kind: reading.Kind | None = None,
     visibility: str | None = None,
     idempotency_key: str | None = None,
-    deleted_tweets: str = "restore",
+    deleted_tweets: str = "skip",
 ) -> Json:
     """Import a file.
 

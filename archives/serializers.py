@@ -41,12 +41,12 @@ class ImportBody(StrictSerializer):
     visibility = OptionField(
         get_args(Visibility),
         required=False,
-        help_text="the widest that imported tweets get; X's archives need it",
+        help_text="the widest that imported tweets get; needed if the file does not tell",
     )
     deleted_tweets = OptionField(
         ["restore", "skip"],
         required=False,
-        help_text="for tweets of your own export that you have deleted since; by default restore",
+        help_text="for tweets of your own export that you have deleted since; by default skip",
     )
 
 

@@ -93,7 +93,7 @@ def _read_tweet(tweet: pb.OldTweetStruct) -> ImportedTweet:
         parent_url=tweet.parent_url if tweet.HasField("parent_url") else None,
         parent_name=tweet.parent_name,
         quote_url=tweet.quote_url,
-        is_pinned=tweet.is_pinned,
+        pin_number=tweet.pin_number,
         reply_policy=read_option(
             "reply_policy", tweet.reply_policy or EVERYONE, get_args(ReplyPolicy)
         ),

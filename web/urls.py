@@ -128,6 +128,7 @@ PAGES: Mapping[str, Callable[..., HttpResponseBase]] = {
     "t/<tweet:tweet_id>": threads.by_id,
     _PROFILE: people.profile,
     f"{_PROFILE}/replies": people.replies,
+    f"{_PROFILE}/private": people.private,
     f"{_PROFILE}/media": people.media,
     f"{_PROFILE}/rss": about.rss,
     "tags/<str:tag>/rss": about.hashtag_rss,

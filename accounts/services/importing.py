@@ -14,6 +14,7 @@ from accounts.services.relations.domain_blocks import block_domain
 from accounts.services.relations.follows import change_follow, follow
 from accounts.services.relations.lists import add_member, create_list
 from accounts.services.relations.tag_follows import follow_tag
+from accounts.services.users import update_profile
 from common.errors import Conflict, Forbidden, Invalid, NotFound, Unauthenticated, no_such
 from common.http.exceptions import to_service_error
 from common.http.serializers import validate
@@ -21,7 +22,7 @@ from common.text.tags import require_hashtag
 from grpc_services.clients.imports import ImportedPreference, ImportedRelation
 
 RELATION_KINDS = ("follows", "blocks", "mutes", "members", "notes")
-PREFERENCE_KINDS = ("lists", "muted_words", "hashtags", "domains")
+PREFERENCE_KINDS = ("lists", "muted_words", "hashtags", "domains", "lock")
 
 
 def import_relations(relations: Sequence[ImportedRelation], *, user_id: int) -> list[str]:
@@ -85,7 +86,7 @@ def _add_note(note: str, user_id: int, target_id: int) -> None:
 
 
 def import_preference(preference: ImportedPreference, *, user_id: int) -> str:
-    """Imports a list, muted word, hashtag or blocked domain. Returns an error message, if any."""
+    """Imports one of `PREFERENCE_KINDS`. Returns an error message, if any."""
     fields = preference._asdict()
     kind, text = fields.pop("kind"), fields.pop("text")
     try:
@@ -93,6 +94,8 @@ def import_preference(preference: ImportedPreference, *, user_id: int) -> str:
             follow_tag(user_id=user_id, tag=require_hashtag(text), name=text)
         elif kind == "domains":
             block_domain(user_id=user_id, domain=text)
+        elif kind == "lock":
+            update_profile(user_id=user_id, locked=True)
         elif kind == "lists":
             create_list(user_id=user_id, **validate(ListBody, {"name": text}))
         else:

@@ -7,10 +7,11 @@ from typing import Any, NamedTuple
 
 from django.utils.translation import gettext_noop
 
+from archives import audience
 from archives.importing import attachments
 from archives.importing.outcomes import Outcome
 from archives.reading.records import MISSING_MEDIA_MESSAGE, Tweet
-from common.errors import TooMany
+from common.errors import Forbidden, TooMany
 from common.text.storable import storable
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import imports
@@ -21,7 +22,6 @@ from grpc_services.clients.imports import (
     ImportResult,
     KnownTweet,
 )
-from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
 from grpc_services.domain.constants import VISIBILITIES
 
 _DELETED_MESSAGE = gettext_noop(
@@ -38,6 +38,10 @@ _MEDIA_REMOVED_MESSAGE = gettext_noop(
     "no picture is added to this tweet, because moderators have removed some of yours"
 )
 _UNQUOTED_MESSAGE = gettext_noop("the quoted tweet is not among yours, so it becomes a link")
+_LOCKED_MESSAGE = gettext_noop(
+    "your account is now locked, so that only people whom you approve can read this and your "
+    "other tweets for followers"
+)
 _VIDEO_POLL_SECONDS = 3  # while a video is being encoded
 
 
@@ -57,6 +61,7 @@ class _PlannedTweet(NamedTuple):
 class _Plan:
     tweets: list[_PlannedTweet] = field(default_factory=list)
     posts: list[ImportedTweet] = field(default_factory=list)  # the tweets with their continuations
+    needs_lock: Tweet | None = None  # the first new tweet that an open account would expose
     is_ready: bool = True  # false while a video is being encoded
 
 
@@ -69,8 +74,13 @@ def apply(
     skips_deleted: bool,
 ) -> None:
     plan = _make_plan(tweets, user, visibility, outcome, skips_deleted=skips_deleted)
-    response = _send(plan, user.id)
-    _report(plan, response, outcome)
+    if not plan.is_ready:
+        raise TooMany("a video is being processed", retry_after=_VIDEO_POLL_SECONDS)
+    if plan.needs_lock and not user.locked:
+        if refusal := imports.lock_account(user_id=user.id):
+            raise Forbidden(refusal)
+        outcome.report(plan.needs_lock, _LOCKED_MESSAGE)
+    _report(plan, imports.add_tweets(plan.posts, user_id=user.id), outcome)
 
 
 def _make_plan(
@@ -91,7 +101,12 @@ def _make_plan(
         existing = earlier_imports.tweets.get(tweet.key)
         to_repair = existing if existing and existing.is_repairable else None
         is_new = earlier_imports.keys.isdisjoint({tweet.key, tweet.alias})
-        post = _as_post(tweet, _narrowest_visibility(tweet.visibility, visibility, user))
+        post = _as_post(
+            tweet,
+            audience.choose_visibility(
+                tweet.visibility, visibility, tweet.source, is_locked=user.locked
+            ),
+        )
         if is_new and skips_deleted and tweet.author_id == user.id:
             outcome.report(tweet, _DELETED_MESSAGE)
         elif to_repair and _is_wider(to_repair.visibility, post.visibility):
@@ -100,6 +115,8 @@ def _make_plan(
         elif is_new or to_repair:
             if to_repair:  # new continuations must not be more visible than the existing tweet
                 post = replace(post, visibility=to_repair.visibility)
+            elif audience.needs_lock(post.visibility, tweet.source):
+                plan.needs_lock = plan.needs_lock or tweet
             group_size = attachments.find_group_size(tweet, earlier_imports)
             media = _import_media(tweet, user.id, to_repair, were_any_removed, group_size)
             plan.is_ready &= media.is_ready
@@ -114,12 +131,6 @@ def _make_plan(
             losses = [_UNCHANGED_MESSAGE] if lacks_media else []
             plan.tweets.append(_PlannedTweet(tweet, is_new, losses))
     return plan
-
-
-def _send(plan: _Plan, user_id: int) -> ImportResult:
-    if not plan.is_ready:
-        raise TooMany("a video is being processed", retry_after=_VIDEO_POLL_SECONDS)
-    return imports.add_tweets(plan.posts, user_id=user_id)
 
 
 def _report(plan: _Plan, response: ImportResult, outcome: Outcome) -> None:
@@ -176,7 +187,7 @@ def _as_post(tweet: Tweet, visibility: str) -> ImportedTweet:
         parent_name=storable(tweet.parent_name)[:MAX_CONTENT_LENGTH],
         quote_key=tweet.quote_key,
         quote_url=storable(tweet.quote_url)[:MAX_CONTENT_LENGTH],
-        is_pinned=tweet.is_pinned,
+        pin_number=tweet.pin_number,
         reply_policy=tweet.reply_policy,
         quote_policy=tweet.quote_policy,
         **_storable_attributes(tweet),
@@ -200,18 +211,6 @@ def _storable_attributes(tweet: Tweet) -> dict[str, Any]:
 
 def _is_wider(visibility: str, other: str) -> bool:
     return VISIBILITIES.index(visibility) < VISIBILITIES.index(other)
-
-
-def _narrowest_visibility(archived: str | None, chosen: str | None, user: User) -> str:
-    """Returns the narrower of the archived and the chosen visibility.
-
-    Without a choice, a locked account's tweets are for its followers, like its new tweets.
-    """
-    chosen = chosen or (PUBLIC if archived and not user.locked else FOLLOWERS)
-    candidates = [
-        name if name in VISIBILITIES else MENTIONED for name in (archived or chosen, chosen)
-    ]
-    return max(candidates, key=VISIBILITIES.index)
 
 
 def _split_into_thread(

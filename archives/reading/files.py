@@ -2,12 +2,14 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import islice
 from typing import IO, NamedTuple
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from archives.audience import Source, explain_needed_choice
 from archives.reading import (
     csv_files,
     domain_files,
@@ -19,7 +21,7 @@ from archives.reading import (
 )
 from archives.reading.decoding import as_text
 from archives.reading.json_records import START_PATTERN, read_items, read_objects
-from archives.reading.records import Kind, Record, Unreadable
+from archives.reading.records import Kind, Record, Tweet, Unreadable
 from archives.reading.zips import Zip, folder_of
 
 _HEAD_LENGTH = 16_384
@@ -41,7 +43,7 @@ _ZIP_REFUSALS = {
 
 class _Archive(NamedTuple):
     records: Iterator[Record]  # lazy
-    has_visibility: bool
+    source: Source
 
 
 def recognise(
@@ -58,14 +60,8 @@ def recognise(
         return csv_files.recognise(file, name=name, kind=kind)
     if kind not in (None, "tweets"):
         raise Unreadable(_("is %(kind)s, but the file has tweets") % {"kind": kind}, field="kind")
-    if not (visibility or archive.has_visibility):
-        raise Unreadable(
-            _(
-                "is needed, because X's file does not say whether your tweets were protected: "
-                "choose who may see them, such as public or followers"
-            ),
-            field="visibility",
-        )
+    if not visibility and (reason := explain_needed_choice(archive.source)):
+        raise Unreadable(reason, field="visibility")
     return "tweets"
 
 
@@ -73,10 +69,17 @@ def read(file: IO[bytes], kind: Kind) -> Iterator[Record]:
     """Yields the records, always in the same order. Raises `Unreadable`."""
     archive = _find_archive(file)
     if archive:
-        return archive.records
+        return (_with_origin(record, archive.source) for record in archive.records)
     if kind == "domains":
         return domain_files.read(file)
     return list_files.read(file) if kind == "lists" else csv_files.read(file, kind)
+
+
+def _with_origin(record: Record, source: Source) -> Record:
+    """Adds a tweet's source, and the date by which its author can find it."""
+    if not isinstance(record, Tweet):
+        return record
+    return replace(record, source=source, where=f"{record.where} of {record.created_at.date()}")
 
 
 def count(file: IO[bytes], kind: Kind) -> int:
@@ -115,11 +118,11 @@ def _find_archive(file: IO[bytes]) -> _Archive | None:
         raise Unreadable(_("is another file of X's archive; choose the ZIP, or tweets.js in it"))
     head = [entry for _, entry in islice(read_objects(file), _HEAD_OBJECTS)]
     if any(map(own_archives.is_tweet, head)):
-        return _Archive(own_archives.read_tweets(read_objects(file)), has_visibility=True)
+        return _Archive(own_archives.read_tweets(read_objects(file)), Source())
     if any(map(x_tweets.is_tweet, head)):
         return _Archive(
             x_archives.read_single_file(read_objects(file), start["variable"] or ""),
-            has_visibility=False,
+            Source(has_visibility=False, was_members_only=False),
         )
     raise Unreadable(str(csv_files.UNKNOWN_FORMAT_MESSAGE) if head else _("has no tweets"))
 
@@ -132,23 +135,23 @@ def _open_outbox(file: IO[bytes]) -> _Archive:
     ]
     if not any("object" in entry for entry in head):
         raise Unreadable(_("has no posts; choose Mastodon's ZIP file, or outbox.json in it"))
-    return _Archive(mastodon_archives.read_single_file(file), has_visibility=True)
+    return _Archive(mastodon_archives.read_single_file(file), Source(was_members_only=False))
 
 
 def _open_zip(zip: Zip) -> _Archive:
     if (folder := own_archives.find_folder(zip)) is not None:
-        return _Archive(own_archives.read_zip(zip, folder), has_visibility=True)
+        return _Archive(own_archives.read_zip(zip, folder), own_archives.read_source(zip, folder))
     folders = {folder_of(path) for path in zip.find(x_archives.TWEET_FILES_PATTERN)}
     outboxes = {folder_of(path) for path in zip.find(mastodon_archives.OUTBOX_PATTERN)}
     if len(folders) + len(outboxes) > 1:
         raise Unreadable(_("has tweets in several folders; import each archive by itself"))
     for folder in outboxes:
-        return _Archive(mastodon_archives.read_zip(zip, folder), has_visibility=True)
+        source = mastodon_archives.read_source(zip, folder)
+        return _Archive(mastodon_archives.read_zip(zip, folder), source)
     for folder in folders:
         head = islice(zip.read_objects(x_archives.TWEET_FILES_PATTERN, folder), _HEAD_OBJECTS)
         if any(x_tweets.is_tweet(entry) for _, entry in head):
-            visibility = x_archives.find_visibility(zip, folder)
-            return _Archive(x_archives.read_zip(zip, folder), has_visibility=bool(visibility))
+            return _Archive(x_archives.read_zip(zip, folder), x_archives.read_source(zip, folder))
     reasons = (str(reason) for pattern, reason in _ZIP_REFUSALS.items() if zip.find(pattern))
     raise Unreadable(
         next(reasons, _("has no tweets of X (data/tweets.js), Mastodon (outbox.json) or this site"))

@@ -156,6 +156,11 @@ def optional_text(value: object) -> str:
     return value if isinstance(value, str) else ""
 
 
+def optional_flag(value: object) -> bool | None:
+    """Returns the value if it is true or false, and otherwise None."""
+    return value if isinstance(value, bool) else None
+
+
 def optional_object(value: object) -> Json:
     """Returns the value if it is a JSON object, and otherwise an empty dict."""
     return value if isinstance(value, dict) else {}

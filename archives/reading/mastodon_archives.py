@@ -11,6 +11,7 @@ from typing import IO
 from django.conf import settings
 from django.utils.translation import gettext_noop
 
+from archives.audience import Source
 from archives.reading.decoding import has_undecoded_bytes
 from archives.reading.json_records import (
     SHAPE_ERRORS,
@@ -19,6 +20,7 @@ from archives.reading.json_records import (
     is_true,
     list_of,
     objects_of,
+    optional_flag,
     optional_object,
     optional_text,
     read_items,
@@ -79,6 +81,12 @@ _CAUSES_WITH_FEDERATION = {
         "bookmarks are not read from this file; import Mastodon's bookmarks.csv"
     ),
 }
+
+
+def read_source(zip: Zip, folder: str) -> Source:
+    actor = zip.read_object(r"actor\.json", folder)
+    was_locked = optional_flag(actor.get("manuallyApprovesFollowers"))
+    return Source(was_members_only=False, was_locked=was_locked)
 
 
 def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:

@@ -10,6 +10,7 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
+from archives.audience import Source
 from archives.reading import csv_files, domain_files, own_preferences
 from archives.reading.decoding import has_undecoded_bytes
 from archives.reading.json_records import (
@@ -19,6 +20,7 @@ from archives.reading.json_records import (
     id_of,
     is_true,
     keyword_of,
+    optional_flag,
     text_of,
 )
 from archives.reading.records import (
@@ -39,6 +41,7 @@ from archives.reading.records import (
     with_poll,
 )
 from archives.reading.zips import Zip, folder_of
+from archives.writing.tables import site_url
 from common.text.storable import storable
 from common.times import parse_time
 from grpc_services.attributes import ATTRIBUTES
@@ -48,6 +51,7 @@ from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES, PROFILE_TEX
 _FORMAT = "microblog-archive"
 _VERSION = 1
 _MANIFEST_PATTERN = r"manifest\.json"
+_PROFILE_PATTERN = r"profile\.json"
 _DOMAINS_FILE = "blocked_domains.csv"
 # Blocks come first, so that blocked users never see the tweets.
 _LISTS: dict[str, Kind] = {
@@ -104,7 +108,7 @@ class _ZipContext:
     folder: str = ""
     url: str = ""  # the exporting site's URL
     user_id: int = 0
-    pinned_ids: set[int] = field(default_factory=set)
+    pin_numbers: dict[int, int] = field(default_factory=dict)  # by tweet id
 
     def url_of(self, tweet_id: int) -> str:
         return f"{self.url}/t/{tweet_id}" if self.url and tweet_id else ""
@@ -113,7 +117,7 @@ class _ZipContext:
 def find_folder(zip: Zip) -> str | None:
     """Returns the folder of the archive, or None if the ZIP is not ours."""
     for folder in map(folder_of, zip.find(_MANIFEST_PATTERN)[:1]):
-        manifest = _read_manifest(zip, folder)
+        manifest = zip.read_object(_MANIFEST_PATTERN, folder)
         if manifest.get("format") == _FORMAT:
             if manifest.get("version") != _VERSION:
                 raise Unreadable(_("comes from a newer version of this site's program"))
@@ -121,9 +125,14 @@ def find_folder(zip: Zip) -> str | None:
     return None
 
 
-def _read_manifest(zip: Zip, folder: str) -> Json:
-    _where, manifest = next(zip.read_objects(_MANIFEST_PATTERN, folder), ("", {}))
-    return manifest
+def read_source(zip: Zip, folder: str) -> Source:
+    """Older manifests lack `members_only`. An archive of this very site then fits it as it is."""
+    manifest = zip.read_object(_MANIFEST_PATTERN, folder)
+    fallback = settings.MEMBERS_ONLY if manifest.get("url") == site_url() else None
+    return Source(
+        was_members_only=optional_flag(manifest.get("members_only", fallback)),
+        was_locked=optional_flag(zip.read_object(_PROFILE_PATTERN, folder).get("locked")),
+    )
 
 
 def is_tweet(entry: Json) -> bool:
@@ -139,7 +148,7 @@ def read_zip(zip: Zip, folder: str) -> Iterator[Record]:
             with zip.open_text(path) as file:
                 lines = csv_files.read(file, kind, name)
                 yield from _with_expiry_times(lines, zip, folder) if kind == "mutes" else lines
-    manifest = _read_manifest(zip, folder)
+    manifest = zip.read_object(_MANIFEST_PATTERN, folder)
     yield from own_preferences.read(zip, folder, manifest)
     context = _read_context(zip, folder, manifest)
     # Each file is in the order of its ids. The two files are merged, because a tweet in one may
@@ -157,14 +166,15 @@ def _sort_key(line: tuple[str, Json]) -> int:
 
 
 def _read_context(zip: Zip, folder: str, manifest: Json) -> _ZipContext:
-    url, user_id, pinned_ids = "", 0, set()
+    url, user_id = "", 0
+    pin_numbers: dict[int, int] = {}
     with suppress(*SHAPE_ERRORS):
         user_id = id_of(manifest.get("user_id"))
         url = text_of(manifest.get("url") or f"https://{manifest['host']}").rstrip("/")
     for _where, pin in islice(zip.read_objects(r"pins\.jsonl", folder), _MAX_PINS):
         with suppress(*SHAPE_ERRORS):
-            pinned_ids.add(id_of(pin["tweet_id"]))
-    return _ZipContext(zip, folder, url, user_id, pinned_ids)
+            pin_numbers.setdefault(id_of(pin["tweet_id"]), len(pin_numbers) + 1)
+    return _ZipContext(zip, folder, url, user_id, pin_numbers)
 
 
 def _read_bookmarks(zip: Zip, folder: str) -> Iterator[Record]:
@@ -193,8 +203,7 @@ def _report_skipped_sections(zip: Zip, folder: str) -> Iterator[Problem]:
         if zip.has_content(f"{folder}{name}.jsonl"):
             can_move = settings.FEDERATES and name == "followers"
             yield problem(f"{name}.jsonl", "", _FOLLOWERS_MOVE_MESSAGE if can_move else cause)
-    _where, profile = next(zip.read_objects(r"profile\.json", folder), ("", {}))
-    if _has_settings(profile):
+    if _has_settings(zip.read_object(_PROFILE_PATTERN, folder)):
         yield problem("profile.json", "", PROFILE_SKIPPED_MESSAGE)
 
 
@@ -269,7 +278,7 @@ def _read_tweet(entry: Json, context: _ZipContext) -> Tweet:
         parent_name=text_of(entry.get("parent_name")),
         quote_key=_read_key(entry.get("quote_origin")) or str(quote_id or ""),
         quote_url=text_of(entry.get("remote_quote_url")) or context.url_of(quote_id),
-        is_pinned=id in context.pinned_ids,
+        pin_number=context.pin_numbers.get(id, 0),
         attachments=tuple(filter(None, attachments)),
         losses=tuple(cause for cause, applies in losses.items() if applies),
         **_read_attributes(entry),

@@ -7,6 +7,7 @@ from typing import IO, Literal, get_args
 
 from django.utils.translation import gettext_noop
 
+from archives.audience import Source
 from common.limits.media import MAX_ARCHIVE_BYTES, MEGABYTE
 from grpc_services.attributes import Attributes
 from grpc_services.domain.constants import EVERYONE
@@ -16,7 +17,7 @@ KINDS: tuple[Kind, ...] = get_args(Kind)
 
 # Increase this whenever a change to a reader makes the same file yield different records, because a
 # job resumes by record number.
-VERSION = 4
+VERSION = 5
 
 MAX_ENTRIES = 50_000  # files in a ZIP
 MAX_UNPACKED_BYTES = 2 * MAX_ARCHIVE_BYTES
@@ -118,13 +119,14 @@ class Attachment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tweet(Attributes):
-    """A tweet. For its keys and `alias`, see `grpc_services.clients.imports.ImportedTweet`."""
+    """A tweet. For its keys, `alias` and `pin_number`, see `ImportedTweet`."""
 
     where: str
     text: str
     key: str
     created_at: datetime
     visibility: str | None  # None if the archive does not say
+    source: Source = field(default_factory=Source)
     alias: str = ""
     author_id: int = 0  # the author's id on the exporting site; only in our own archives
     url: str = ""  # the original's URL, which shows any media that can't be imported
@@ -133,7 +135,7 @@ class Tweet(Attributes):
     parent_name: str = ""
     quote_key: str = ""
     quote_url: str = ""
-    is_pinned: bool = False
+    pin_number: int = 0
     reply_policy: str = EVERYONE
     quote_policy: str = EVERYONE
     attachments: tuple[Attachment, ...] = ()

@@ -16,6 +16,7 @@ from itertools import islice
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
+from archives.audience import Source
 from archives.reading import x_tweets
 from archives.reading.decoding import as_windows_1252, has_undecoded_bytes
 from archives.reading.json_records import SHAPE_ERRORS, Json, too_many_tweets_error
@@ -65,7 +66,13 @@ class _ZipContext:
     paths: dict[str, list[str]] = field(default_factory=dict)  # media files by tweet id
 
 
-def find_visibility(zip: Zip, folder: str) -> str | None:
+def read_source(zip: Zip, folder: str) -> Source:
+    visibility = _find_visibility(zip, folder)
+    was_locked = visibility == "followers" if visibility else None
+    return Source(has_visibility=bool(visibility), was_members_only=False, was_locked=was_locked)
+
+
+def _find_visibility(zip: Zip, folder: str) -> str | None:
     """Returns the visibility that the account's protection history implies.
 
     X records only the changes of the last six months, so most archives give None.
@@ -80,7 +87,7 @@ def find_visibility(zip: Zip, folder: str) -> str | None:
 
 
 def read_zip(zip: Zip, folder: str) -> Iterator[Tweet | Problem]:
-    context = _ZipContext(zip, find_visibility(zip, folder))
+    context = _ZipContext(zip, _find_visibility(zip, folder))
     for path in zip.find(r"tweets?_media/\d+-[^/]+", folder):
         context.paths.setdefault(path.rpartition("/")[2].partition("-")[0], []).append(path)
     with open_database(_SCHEMA_SQL) as database:

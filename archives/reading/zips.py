@@ -119,6 +119,10 @@ class Zip:
             with self.open_text(path) as file:
                 yield from read_objects(file, path.removeprefix(folder))
 
+    def read_object(self, pattern: str, folder: str) -> Json:
+        """Returns the first object of the file, or an empty one if the file is missing."""
+        return next((entry for _where, entry in self.read_objects(pattern, folder)), {})
+
     def take_attachment(
         self, path: str, alt: str, *, is_gif: bool = False, focus: tuple[float, float] = (0, 0)
     ) -> Attachment | None:

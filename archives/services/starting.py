@@ -75,7 +75,7 @@ def start_import(
     kind: reading.Kind | None,
     visibility: str | None,
     key: str | None,
-    skips_deleted: bool = False,
+    skips_deleted: bool = True,
 ) -> Job:
     """Starts importing the file with the key `upload`. Reads only enough of it to recognise it.
 

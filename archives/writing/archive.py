@@ -10,6 +10,7 @@ from typing import IO, Any, NamedTuple
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 import orjson
+from django.conf import settings
 from django.utils import timezone
 from jinja2 import ChainableUndefined, Environment, FileSystemLoader
 
@@ -78,6 +79,7 @@ class Archive:
             "version": 1,
             "host": tables.site_host(),
             "url": tables.site_url(),
+            "members_only": settings.MEMBERS_ONLY,
             "user_id": str(self._user_id),
             "username": profiles[0]["username"],
             "created_at": format_time(self._now),

@@ -1258,7 +1258,7 @@ class OldTweetStruct(_message.Message):
     PARENT_URL_FIELD_NUMBER: _builtins.int
     PARENT_NAME_FIELD_NUMBER: _builtins.int
     QUOTE_URL_FIELD_NUMBER: _builtins.int
-    IS_PINNED_FIELD_NUMBER: _builtins.int
+    PIN_NUMBER_FIELD_NUMBER: _builtins.int
     REPLY_POLICY_FIELD_NUMBER: _builtins.int
     QUOTE_POLICY_FIELD_NUMBER: _builtins.int
     key: _builtins.str
@@ -1276,7 +1276,7 @@ class OldTweetStruct(_message.Message):
     """set in a reply; empty if the URL is unknown"""
     parent_name: _builtins.str
     quote_url: _builtins.str
-    is_pinned: _builtins.bool
+    pin_number: _builtins.int
     reply_policy: _builtins.str
     quote_policy: _builtins.str
     @_builtins.property
@@ -1298,13 +1298,13 @@ class OldTweetStruct(_message.Message):
         parent_url: _builtins.str | None = ...,
         parent_name: _builtins.str = ...,
         quote_url: _builtins.str = ...,
-        is_pinned: _builtins.bool = ...,
+        pin_number: _builtins.int = ...,
         reply_policy: _builtins.str | None = ...,
         quote_policy: _builtins.str | None = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "parent_url", b"parent_url", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "alias", b"alias", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "is_pinned", b"is_pinned", "key", b"key", "language", b"language", "media_ids", b"media_ids", "parent_key", b"parent_key", "parent_name", b"parent_name", "parent_url", b"parent_url", "quote_key", b"quote_key", "quote_policy", b"quote_policy", "quote_url", b"quote_url", "reply_policy", b"reply_policy", "sensitive", b"sensitive", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "alias", b"alias", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "key", b"key", "language", b"language", "media_ids", b"media_ids", "parent_key", b"parent_key", "parent_name", b"parent_name", "parent_url", b"parent_url", "pin_number", b"pin_number", "quote_key", b"quote_key", "quote_policy", b"quote_policy", "quote_url", b"quote_url", "reply_policy", b"reply_policy", "sensitive", b"sensitive", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__parent_url: _TypeAlias = _typing.Literal["parent_url"]  # noqa: Y015
     _WhichOneofArgType__parent_url: _TypeAlias = _typing.Literal["_parent_url", b"_parent_url"]  # noqa: Y015

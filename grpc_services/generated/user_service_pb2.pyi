@@ -962,7 +962,7 @@ class OldPreferenceStruct(_message.Message):
     ACTION_FIELD_NUMBER: _builtins.int
     DURATION_FIELD_NUMBER: _builtins.int
     kind: _builtins.str
-    """lists, muted_words or hashtags"""
+    """lists, muted_words, hashtags, domains or lock"""
     text: _builtins.str
     """the name, the phrase or the hashtag"""
     whole_word: _builtins.bool

@@ -33,8 +33,8 @@ TAG_USES_DEPTH = 10_000  # how many of an author's newest entries are searched f
 EXCEPTIONS_DEPTH = 10_000  # how many tweets a page searches for exceptions
 
 # The tabs of a profile. The "tweets" tab includes reposts. No tab shows direct messages to other
-# users.
-ProfileTab = Literal["tweets", "replies", "media"]
+# users. Imported tweets that only their author may read are under "private", and in no other tab.
+ProfileTab = Literal["tweets", "replies", "media", "private"]
 _Viewer = Literal["anonymous", "stranger", "follower", "author"]
 
 _AUTHOR = Param("author_id")
@@ -76,6 +76,8 @@ def of_author(
     `with_replies=False` omits replies, except those in the author's own threads. It is ignored if a
     tab is given.
     """
+    if only == "private" and viewer_id != author_id:
+        return []
     viewer: _Viewer = "follower" if follows else "stranger"
     if viewer_id in (None, author_id):
         viewer = "anonymous" if viewer_id is None else "author"
@@ -92,6 +94,9 @@ def _select(
 ) -> str:
     is_own, has_follower_access = viewer == "author", viewer in ("author", "follower")
     entries = Tweet.objects.filter(id__lt=KEY)
+    if profile_tab == "private":
+        unaddressed = newest_of(entries.filter(MAY_BE_SELF_MESSAGE), "user_id", _AUTHOR)
+        return _merge([_cap(unaddressed, depth).filter(imported=True)])
     if is_locked and not has_follower_access:
         entries = entries.filter(repost_of=None)
     visibilities = [
@@ -160,7 +165,7 @@ def _exceptions(
         in_no_chat = Q(~Exists(ChatTweet.objects.filter(id=OuterRef("id"))))
         yield (
             newest_of(entries.filter(MAY_BE_SELF_MESSAGE), "user_id", _AUTHOR),
-            in_tab & in_no_chat,
+            in_tab & in_no_chat & Q(imported=False),
         )
     if viewer in ("stranger", "follower") and not profile_tab:
         author_entries = entries.filter(user_id=_AUTHOR)

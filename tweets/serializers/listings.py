@@ -55,11 +55,11 @@ class ProfileQuery(BoundedQuery):
     )
     all_of = TagsField("only public tweets with all of these hashtags, between commas")
     only = OptionField(
-        ["tweets", "replies", "media"],
+        ["tweets", "replies", "media", "private"],
         required=False,
         help_text=(
             "tweets include reposts, but no replies; media are those with pictures; "
-            "each leaves out messages"
+            "each leaves out messages; private are one's imported tweets that nobody else reads"
         ),
     )
 

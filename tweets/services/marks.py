@@ -6,7 +6,7 @@ Nobody else sees bookmarks and mutes, so their event does not identify the tweet
 worker repeat the invalidation of the user's cached marks.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import replace
 from types import MappingProxyType
 
@@ -14,7 +14,6 @@ from django.utils import timezone
 
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import no_such
-from common.ids import new_ids
 from common.limits.counts import MAX_PINNED
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.invalidate import Change, drop_after_commit
@@ -53,14 +52,17 @@ def pin(*, tweet_id: int, user_id: int) -> TweetRecord:
     return replace(tweet, pinned=True)
 
 
-def pin_imported(tweet_ids: Sequence[int], *, user_id: int) -> None:
-    """Pins as many of the user's new tweets as there is room for, in the import's transaction."""
-    if tweet_ids:
+def pin_imported(pin_ids: Mapping[int, int], *, user_id: int) -> None:
+    """Pins as many of the user's new tweets as there is room for, in the import's transaction.
+
+    `pin_ids` has the id of each pin by its tweet's id.
+    """
+    if pin_ids:
         lock("tweets", f"pins of {user_id}")
         free_slots = max(MAX_PINNED - Pin.objects.filter(user_id=user_id).count(), 0)
         Pin.objects.bulk_create(
             Pin(id=id, user_id=user_id, tweet_id=tweet_id)
-            for id, tweet_id in zip(new_ids(free_slots), tweet_ids, strict=False)
+            for tweet_id, id in [*pin_ids.items()][:free_slots]
         )
         _publish_marks_changed(user_id)
 

@@ -80,7 +80,8 @@ def test_no_post_gets_more_readers_and_nobody_is_notified(alice, bob, drain):
         toot(6, localOnly=True),
     ]
 
-    assert import_file(alice, outbox(*posts), visibility=None) == (6, [])
+    used, [cause] = import_file(alice, outbox(*posts), visibility=None)
+    assert (used, "is now locked" in cause) == (6, True)
     drain()
 
     assert stored("visibility") == [
@@ -173,7 +174,7 @@ def test_a_post_that_ends_with_an_eye_is_not_published(post, visibility):
 
 
 def test_the_author_learns_that_an_eye_has_hidden_a_post(alice):
-    used, [cause] = import_file(alice, outbox(toot(1, EYE), toot(2, EYE, to=[FOLLOWERS])))
+    used, [_lock, cause] = import_file(alice, outbox(toot(1, EYE), toot(2, EYE, to=[FOLLOWERS])))
 
     assert (used, stored("visibility")) == (2, ["followers", "followers"])
     assert "eye emoji" in cause

@@ -178,11 +178,11 @@ def test_the_entries_that_macos_adds_do_not_count():
 
 def test_the_person_says_who_may_see_tweets_unless_the_archive_does():
     files = {"data/tweets.js": ALONE}
-    for content in (ALONE, zipped(files | x_protection())):
+    for content in (ALONE, zipped(files | x_protection()), own_tweet(1)):
         with pytest.raises(Unreadable) as raised:
             recognise(as_file(content))
         assert raised.value.field == "visibility"
-    for content in (own_tweet(1), zipped(files | x_protection("Protect", "Unprotect"))):
+    for content in (outbox(toot(1)), zipped(files | x_protection("Protect", "Unprotect"))):
         assert recognise(as_file(content)) == "tweets"
         assert records_of(content)[0].visibility == "public"
 

@@ -279,12 +279,12 @@ def test_the_archive_of_x_doubles_nothing_after_a_move(owner, alice, bob, x_come
 @pytest.mark.parametrize(
     ("choice", "expected"),
     [
-        ({}, ["kept", "gone"]),
+        ({}, ["kept"]),
         ({"deleted_tweets": "restore"}, ["kept", "gone"]),
         ({"deleted_tweets": "skip"}, ["kept"]),
     ],
 )
-def test_deleted_tweets_return_unless_their_author_declines(owner, choice, expected):
+def test_deleted_tweets_return_only_if_their_author_asks(owner, choice, expected):
     post(owner, content="kept")
     gone = post(owner, content="gone")
     archive = export(owner)

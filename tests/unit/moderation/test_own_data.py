@@ -26,7 +26,7 @@ def test_an_import_does_not_restore_removed_tweets(author, desk):
     desk.select("tweets/tweet", "delete_selected", imported, posted)
     author.delete(deleted)
 
-    start_import(author.client, archive, "alice.zip")
+    start_import(author.client, archive, "alice.zip", deleted_tweets="restore")
     run_jobs()
 
     assert [tweet.content for tweet in Tweet.objects.all()] == ["fine"]
@@ -53,7 +53,7 @@ def test_an_import_restores_tweets_after_a_granted_appeal(author, desk, drain):
     drain()
     grant_appeal(author, desk, removal)
 
-    start_import(author.client, archive, "alice.zip")
+    start_import(author.client, archive, "alice.zip", deleted_tweets="restore")
     run_jobs()
 
     assert sorted(tweet.content for tweet in Tweet.objects.all()) == ["old pills", "pills"]
@@ -67,7 +67,7 @@ def test_an_import_restores_the_picture_after_a_granted_appeal(author, desk, dra
     drain()
     grant_appeal(author, desk, removal)
 
-    start_import(author.client, archive, "alice.zip")
+    start_import(author.client, archive, "alice.zip", deleted_tweets="restore")
     run_jobs()
 
     assert Tweet.objects.get().media
@@ -80,12 +80,12 @@ def test_a_tweet_of_two_removals_needs_both_appeals(author, reporter, desk):
     first, second = desk.act("remove", tweet), desk.act("remove", tweet)
 
     grant_appeal(author, desk, first)
-    start_import(author.client, archive, "alice.zip")
+    start_import(author.client, archive, "alice.zip", deleted_tweets="restore")
     run_jobs()
     assert not Tweet.objects.exists()
 
     grant_appeal(author, desk, second)
-    start_import(author.client, archive, "alice.zip")
+    start_import(author.client, archive, "alice.zip", deleted_tweets="restore")
     run_jobs()
     assert Tweet.objects.get().content == "pills"
 

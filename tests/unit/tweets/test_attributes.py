@@ -55,7 +55,7 @@ def own_tweets(client: APIClient) -> list[dict[str, Any]]:
 
 
 def import_lines(client: APIClient, lines: bytes) -> None:
-    start_import(client, lines, "tweets.jsonl")
+    start_import(client, lines, "tweets.jsonl", visibility="public")
     run_jobs()
 
 

@@ -66,7 +66,8 @@ def test_a_profile_lists_the_entries_that_the_viewer_may_read(
 ) -> None:
     def is_in_tab(row: Tweet) -> bool:
         tabs = {"tweets": not row.parent_id, "replies": row.parent_id, "media": row.media}
-        return only is None or bool(tabs[only] and not chat_of(row))
+        is_private = row.imported and row.visibility == MENTIONED
+        return only is None or bool(tabs[only] and not chat_of(row) and not is_private)
 
     viewers = [(None, False), (AUTHOR, False), (READER, True), (STRANGER, False)]
     for (viewer_id, follows), is_locked in product(viewers, [False, True]):

@@ -18,7 +18,7 @@ from django.utils.translation import gettext_noop
 
 from common.database.transactions import atomic, lock, violates_constraint
 from common.errors import Invalid, Unavailable
-from common.ids import EPOCH, first_id_at
+from common.ids import EPOCH, created_at, first_id_at
 from common.text.invisible import is_invisible
 from common.text.storable import storable
 from grpc_services.attributes import attributes_of
@@ -50,7 +50,9 @@ _IDS_PER_OLD_MS = 800
 # The ranges of an id's random part. After an id collision, the batch is retried with the next
 # range.
 _SPREADS = (2**9, 2**13, 2**17, 2**20, 2**22)
-_ID_CONSTRAINTS = ("tweets_tweet_pkey", "tweets_tweet.id", "tweets_origin_pkey", "tweets_origin.id")
+_ID_CONSTRAINTS = [
+    f"tweets_{table}{suffix}" for table in ("tweet", "origin", "pin") for suffix in ("_pkey", ".id")
+]
 _LANGUAGE_PATTERN = re.compile("[a-z]{2,3}")
 _MAX_LENGTHS = {column.name: column.max_length for column in Tweet._meta.fields}
 _COUNTERS = ("num_replies", "last_reply_id", "num_quotes")
@@ -157,10 +159,13 @@ def _write(
     if origins:
         Origin.objects.bulk_create(origins)
         _insert(new_rows, origins, referenced_ids, user_id)
-        pinned_keys = {tweet.key for tweet in tweets if tweet.is_pinned}
-        marks.pin_imported(
-            [origin.id for origin in origins if origin.key in pinned_keys], user_id=user_id
-        )
+        numbers = {tweet.key: tweet.pin_number for tweet in tweets if tweet.pin_number}
+        pin_ids = {
+            origin.id: _draw_pin_id(numbers[origin.key], user_id, spread)
+            for origin in origins
+            if origin.key in numbers
+        }
+        marks.pin_imported(pin_ids, user_id=user_id)
     return result
 
 
@@ -226,6 +231,11 @@ def draw_id(
         [first, after, *(row.id for row in predecessors if row and row.created_at <= moment)]
     )
     return first + random.randint(1, spread)  # noqa: S311 ids are not secret
+
+
+def _draw_pin_id(number: int, user_id: int, spread: int) -> int:
+    """Dates the pin from the account's creation, so that pins keep their order across batches."""
+    return draw_id(created_at(user_id) + timedelta(milliseconds=number), [], spread)
 
 
 def _row(tweet: ImportedTweet, id: int, user_id: int, copies: str) -> Tweet:

@@ -95,8 +95,8 @@ MEMBERS_FILES = {
         0,
     ),
     "bookmarks.csv": (lambda: Bookmark.objects.count(), 5, 0),
-    # Four posts lack their media, one has a poll, and one activity is a boost.
-    "archive_outbox.json": (describe_tweets, TWEETS, 6),
+    # Four posts lack their media, one has a poll, one locks the account, and one is a boost.
+    "archive_outbox.json": (describe_tweets, TWEETS, 7),
 }
 EXPORTS = (*MEMBERS_FILES, "custom_filters.json", "domain_blocks.csv")
 

@@ -1,5 +1,6 @@
 """The page "Your data", without scripts."""
 
+import re
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -11,7 +12,7 @@ from archives.models import Job
 from tests.support.factories import PASSWORD
 from tests.support.features.jobs import run_jobs
 from tests.support.features.uploads import tiny_image
-from tests.support.samples.archives import own_tweet
+from tests.support.samples.archives import import_file, own_tweet, own_zip
 from tests.unit.web.conftest import Visit
 from tweets.models import Tweet
 
@@ -49,6 +50,29 @@ def test_an_import_shows_its_file_name_and_lines_as_text(
     assert browser.get(address, headers={"HX-Request": "true"}).status_code == 200
 
 
+def test_the_report_names_places_without_ids_and_file_names(alice: User, visit: Visit) -> None:
+    message = own_tweet(7654321, "psst", visibility="mentioned", recipients=[{"id": "2"}])
+    files = {"messages.jsonl": message, "received_messages.jsonl": "{}", "muted_words.jsonl": "{}"}
+    browser, file = visit(alice), SimpleUploadedFile("a.zip", own_zip(files))
+    browser.post("/settings/data/import", {"file": file, "visibility": "public"})
+    run_jobs()
+
+    page = browser.get(f"/settings/data/{Job.objects.get().id}").text
+
+    places = re.findall("<p><b>([^<]*)</b>:", page)
+    assert places == ["Muted words, line 1", "Post of May 6, 2024", "The file"]
+
+
+def test_imported_messages_have_their_own_page(alice: User, bob: User, visit: Visit) -> None:
+    import_file(alice, own_tweet(1, "psst", visibility="mentioned"))
+    browser = visit(alice)
+
+    assert 'href="/@alice/private"' in browser.get("/settings/data").text
+    assert "psst" in browser.get("/@alice/private").text
+    assert "psst" not in browser.get("/@alice").text
+    assert "psst" not in visit(bob).get("/@alice/private").text
+
+
 def test_a_refused_file_keeps_the_choices(alice: User, visit: Visit) -> None:
     form = {"file": SimpleUploadedFile("a.jpg", tiny_image()), "kind": "mutes"}
     page = visit(alice).post("/settings/data/import", form).text
@@ -60,6 +84,6 @@ def test_the_page_brings_deleted_tweets_back_only_if_asked(alice: User, visit: V
     browser = visit(alice)
     for choice, expected in [({}, 0), ({"deleted_tweets": "restore"}, 1)]:
         file = SimpleUploadedFile("tweets.jsonl", own_tweet(1, user_id=str(alice.id)).encode())
-        browser.post("/settings/data/import", {"file": file, **choice})
+        browser.post("/settings/data/import", {"file": file, "visibility": "public", **choice})
         run_jobs()
         assert Tweet.objects.count() == expected
