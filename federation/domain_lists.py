@@ -2,20 +2,23 @@
 
 import csv
 import io
-import json
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import dropwhile
+from operator import not_
 from typing import NamedTuple
 
 from django.utils.translation import gettext as _
 
 from common.errors import Invalid
+from common.fediverse.domain_tables import MILD_SEVERITIES, find_domain_column
 from common.fediverse.domains import find_domain
 from common.languages import format_number
 from common.limits.media import MEGABYTE
+from common.text import tables
 from common.text.invisible import to_line
 from common.text.storable import storable
-from federation.models import DomainRule, Severity
+from federation.models import DomainRule
 from federation.protocol import uris
 
 MAX_BYTES = 5 * MEGABYTE
@@ -23,17 +26,9 @@ MAX_RULES = 50_000
 _MAX_COMMENT_LENGTH = 1000
 _COLUMNS = ("domain", "severity", "reject_media", "reject_reports", "public_comment", "obfuscate")
 _FLAGS = ("reject_media", "reject_reports", "obfuscate")
-_SEVERITIES = {
-    "": "suspend",
-    "limit": "silence",
-    "none": "noop",
-    **{value: value for value in Severity.values},
-}
-_FLAG_VALUES = {
-    **dict.fromkeys(("true", "t", "yes", "1"), True),
-    **dict.fromkeys(("false", "f", "no", "0", ""), False),
-}
-_HEADER = re.compile(r'(?:^|[,;\t|]) *+"?#?domain"? *+(?:[,;\t|]|$)', re.IGNORECASE)
+_SEVERITIES = {"suspend": "suspend", "suspended": "suspend", **MILD_SEVERITIES}
+_COLUMN_BY_TITLE = {tables.to_title(name): name for name in _COLUMNS}
+_DELIMITER = re.compile(f"[{tables.DELIMITERS}]")
 # A spreadsheet evaluates a cell that begins with such a sign, unless an apostrophe precedes it.
 _FORMULA = re.compile(r'(^|;)(?=[\s"]*+[-+=@])')
 _ESCAPED_FORMULA = re.compile(r"""(^|;)'(?=[\s"]*+[-+=@])""")
@@ -60,60 +55,60 @@ def parse_domain(text: str) -> str:
 def read(content: bytes) -> DomainList:
     """Raises `Invalid` for an unreadable file. The first line for a domain counts."""
     rules: dict[str, DomainRule] = {}
-    problems = []
-    for count, (number, cells) in enumerate(_read_lines(_decode(content))):
-        if count == MAX_RULES:
+    problems: list[str] = []
+    names: list[str] = []
+    for count, row in enumerate(tables.read_rows(io.BytesIO(content), max_lines=2 * MAX_RULES)):
+        if count - bool(names) == MAX_RULES:
             raise Invalid(
                 _("must have at most %(limit)s lines") % {"limit": format_number(MAX_RULES)}
             )
-        try:
-            rule = _read_rule(cells)
-            rules.setdefault(rule.domain, rule)
-        except Invalid as error:
-            problems.append(
-                _("Line %(line)s (%(domain)s): %(problem)s")
-                % {
-                    "line": number,
-                    "domain": to_line(cells.get("domain", "")[:80]),
-                    "problem": error,
-                }
-            )
+        # The first delimiter counts, because a comment may contain the others without quotes.
+        delimiter = _DELIMITER.search(row.typed)
+        cells = tables.split(storable(row.typed), delimiter[0] if delimiter else "")
+        if header := _read_header(cells):
+            names = header
+            if not rules:
+                problems.clear()  # the rows above were titles
+        elif not next(filter(None, cells), "#").startswith("#"):
+            named_cells = dict(zip(names, cells, strict=False)) if names else _name_cells(cells)
+            try:
+                rule = _read_rule(named_cells, cells)
+                rules.setdefault(rule.domain, rule)
+            except Invalid as error:
+                domain = to_line(named_cells.get("domain", "")[:80])
+                problems.append(
+                    _("Line %(line)s (%(domain)s): %(problem)s")
+                    % {"line": row.number, "domain": domain, "problem": error}
+                )
     return DomainList(list(rules.values()), problems)
 
 
-def _decode(content: bytes) -> str:
-    try:
-        return storable(content.decode(json.detect_encoding(content)))
-    except UnicodeError:
-        return storable(content.decode("cp1252", "replace"))
+def _read_header(cells: Sequence[str]) -> list[str]:
+    """Returns the name of each column, or nothing if the cells are no header."""
+    column = find_domain_column(cells)
+    if column is None:
+        return []
+    names = [_COLUMN_BY_TITLE.get(tables.to_title(cell).lstrip("#"), "") for cell in cells]
+    names[column] = "domain"
+    return names
 
 
-def _read_lines(text: str) -> Iterator[tuple[int, dict[str, str]]]:
-    lines = io.StringIO(text, newline=None).readlines()
-    start = next((index for index, line in enumerate(lines[:20]) if _HEADER.search(line)), None)
-    delimiter = max(",;\t|", key=lines[start or 0].count) if lines else ","
-    reader = csv.reader(lines[start:], delimiter=delimiter, skipinitialspace=True, strict=True)
-    try:
-        names = [
-            re.sub("[ -]", "_", name.strip("# ").lower())
-            for name in (_COLUMNS if start is None else next(reader))
-        ]
-        for row in reader:
-            cells = dict(zip(names, map(str.strip, row), strict=False))
-            if any(cells.values()) and not row[0].startswith("#"):
-                yield reader.line_num + (start or 0), cells
-    except csv.Error:
-        raise Invalid(
-            _("is not valid CSV at line %(line)s") % {"line": reader.line_num + (start or 0)}
-        ) from None
+def _name_cells(cells: Sequence[str]) -> dict[str, str]:
+    """Assumes Mastodon's columns, unless a note follows the domain. One word may be a severity."""
+    domain, *others = dropwhile(not_, cells)
+    has_note = "#" in domain or bool(others and " " in others[0])
+    return dict(zip(_COLUMNS, [domain] if has_note else [domain, *others], strict=False))
 
 
-def _read_rule(cells: Mapping[str, str]) -> DomainRule:
-    domain = parse_domain(cells.get("domain", "").partition("#")[0])
-    severity = _SEVERITIES.get(cells.get("severity", "").lower())
+def _read_rule(cells: Mapping[str, str], row: Sequence[str]) -> DomainRule:
+    """Without a severity in its column, a mild one under any other title counts."""
+    domain = parse_domain(tables.to_word(cells.get("domain", "")).partition("#")[0])
+    mild_words = (word for word in map(tables.to_word, row) if word in MILD_SEVERITIES)
+    word = tables.to_word(cells.get("severity", "")) or next(mild_words, "suspend")
+    severity = _SEVERITIES.get(word)
     if severity is None:
         raise Invalid(_("the severity must be suspend, silence or noop"))
-    flags = {name: _FLAG_VALUES.get(cells.get(name, "").lower()) for name in _FLAGS}
+    flags = {name: tables.read_truth(cells.get(name, "")) for name in _FLAGS}
     for name, value in flags.items():
         if value is None:
             raise Invalid(_("%(name)s must be true or false") % {"name": name})

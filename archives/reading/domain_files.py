@@ -1,28 +1,28 @@
 """Reads `blocked_domains.csv` of Mastodon and of this site, and block lists that people share."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from typing import IO
 
 from django.utils.translation import gettext_noop
 
 from archives.reading import csv_files
 from archives.reading.records import Preference, Record, problem
+from common.fediverse.domain_tables import MILD_SEVERITIES, find_domain_column
 from common.fediverse.domains import extract_domain
+from common.text.tables import split_words
 
-_TITLES = ("domain", "domains", "server", "host", "instance")
 # A handle or a profile's URL does not match, so a list of people never blocks their whole servers.
 _SERVER_PATTERN = re.compile(r"(?:https?://|@)?([^\s@/]+)/?(?:\s+#.*)?")
-# In a moderator's list, these severities do not cut a server off.
-_MILD_SEVERITIES = {"silence", "limit", "noop", "none", "allow"}
 
 
 def read(file: IO[bytes], name: str = "") -> Iterator[Record]:
     """Yields the list's domains and problems. `name` is the file's name inside a ZIP."""
     column = None
     for number, text, _ in csv_files.read_rows(file):
-        cells = csv_files.split_cells(text)
-        if column is None and (column := _find_column(cells)) is not None:
+        cells = split_words(text)
+        if (title_column := find_domain_column(cells)) is not None:
+            column = title_column
             continue
         if cells[0].startswith("#"):
             continue
@@ -34,16 +34,10 @@ def read(file: IO[bytes], name: str = "") -> Iterator[Record]:
             yield problem(
                 where, text, gettext_noop("write one domain in each line, such as example.org")
             )
-        elif _MILD_SEVERITIES.intersection(cells) and "suspend" not in cells:
+        elif MILD_SEVERITIES.keys() & cells and "suspend" not in cells:
             yield problem(where, text, gettext_noop("the list does not suspend this server"))
         else:
             yield Preference(where=where, kind="domains", text=domains[0])
-
-
-def _find_column(cells: Sequence[str]) -> int | None:
-    """Returns the column of the domains if the cells are a header."""
-    columns = [index for index, cell in enumerate(cells) if cell.strip("#:* ") in _TITLES]
-    return columns[0] if columns and not any(map(_find_domain, cells)) else None
 
 
 def _find_domain(cell: str) -> str | None:

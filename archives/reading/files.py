@@ -19,8 +19,7 @@ from archives.reading import (
     x_archives,
     x_tweets,
 )
-from archives.reading.decoding import as_text
-from archives.reading.json_records import START_PATTERN, read_items, read_objects
+from archives.reading.json_records import START_PATTERN, as_text, read_items, read_objects
 from archives.reading.records import Kind, Record, Tweet, Unreadable
 from archives.reading.zips import Zip, folder_of
 
@@ -96,7 +95,7 @@ def _find_archive(file: IO[bytes]) -> _Archive | None:
         raise Unreadable(str(_SPREADSHEET_MESSAGE))
     if signature.startswith(b"\x1f\x8b"):  # Mastodon's archives until 2023
         raise Unreadable(_("is packed with gzip; unpack it, and pack its folder as a ZIP file"))
-    with as_text(file) as text:
+    with as_text(file, errors="replace") as text:
         beginning = text.read(_HEAD_LENGTH)
     if _BINARY_PATTERN.search(beginning):
         raise Unreadable(

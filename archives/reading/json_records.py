@@ -3,15 +3,15 @@
 The parser works on a sliding window of the text, which limits a record's size and the memory use.
 """
 
+import io
 import json
 import re
 from collections.abc import Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from typing import IO, Any
 
 from django.utils.translation import gettext as _
 
-from archives.reading.decoding import as_text
 from archives.reading.records import MAX_RECORD_LENGTH, MAX_TWEETS, Unreadable
 from common.languages import format_number
 from common.text.normalizing import to_normal_form
@@ -21,14 +21,13 @@ type Json = dict[str, Any]
 # Reading an object raises these errors if values are missing or have the wrong type.
 SHAPE_ERRORS = (LookupError, TypeError, AttributeError, ValueError, OverflowError)
 
-# The text that is skipped between values: white space, byte order and end-of-file marks, Markdown's
-# fences, comments and separators.
-_GAP = r"(?:[\s\ufeff\x1a,;]++|```[a-z]*+|//[^\n]*+|/\*(?s:.*?)\*/)*+"
+# The text that is skipped between values: white space, byte order and end-of-file marks, comments
+# and separators.
+_GAP = r"(?:[\s\ufeff\x1a,;]++|//[^\n]*+|/\*(?s:.*?)\*/)*+"
 _GAP_PATTERN = re.compile(_GAP)
 START_PATTERN = re.compile(
     rf"{_GAP}(?:(?P<variable>[\w. ]{{1,80}}+)\s*+=)?\s*+(?:(?P<array>\[)(?={_GAP}[{{\]])|(?={{))"
 )
-_STRING_OR_TRAILING_COMMA_PATTERN = re.compile(r'("(?:[^"\\]++|\\.)*+"?)|,(?=\s*+[}\]])')
 _DECODER = json.JSONDecoder(strict=False)
 
 
@@ -53,19 +52,26 @@ class _Window:
             self.move_to(match.end())
         return match
 
-    def decode(self) -> tuple[Any, int]:
-        """Returns a value and its end. Tolerates trailing commas, which manual edits may leave."""
-        try:
-            return _DECODER.raw_decode(self.text, self.position)
-        except ValueError:
-            rest = _STRING_OR_TRAILING_COMMA_PATTERN.sub(r"\1", self.text[self.position :])
-            self.text = self.text[: self.position] + rest
-            return _DECODER.raw_decode(self.text, self.position)
-
     def peek(self) -> str:
         """Returns the first character after a gap, or "" at the end of the file."""
         self.skip(_GAP_PATTERN)
         return self.text[self.position : self.position + 1]
+
+
+@contextmanager
+def as_text(file: IO[bytes], errors: str = "strict") -> Iterator[IO[str]]:
+    """Decodes the file from its start, as the JSON library would. Leaves the file open."""
+    file.seek(0)
+    encoding = json.detect_encoding(file.read(4))
+    file.seek(0)
+    text = io.TextIOWrapper(file, encoding, errors)
+    try:
+        yield text
+    except UnicodeError:
+        raise Unreadable(_("is no readable text; save it as UTF-8")) from None
+    finally:
+        with suppress(ValueError):  # the caller has closed the file
+            text.detach()
 
 
 def read_objects(file: IO[bytes], name: str = "") -> Iterator[tuple[str, Json]]:
@@ -106,7 +112,7 @@ def _read_until(end: str, window: _Window, prefix: str) -> Iterator[tuple[str, J
 def _decode(window: _Window, prefix: str) -> Json:
     start = window.position
     try:
-        value, end = window.decode()
+        value, end = _DECODER.raw_decode(window.text, start)
     except (ValueError, RecursionError) as error:
         line = window.line + window.text.count("\n", start, getattr(error, "pos", start))
         raise Unreadable(

@@ -1,49 +1,59 @@
 """Reads `lists.csv` of Mastodon and of this site. Each line has a list's name and a member."""
 
-import csv
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice
-from typing import IO
+from typing import IO, NamedTuple
 
 from django.utils.translation import gettext_noop
 
 from archives.reading import csv_files
 from archives.reading.records import ListEntry, Preference, Record, problem
+from common.text import tables
 from common.text.normalizing import to_normal_form
 from common.text.storable import storable
 from grpc_services.domain.constants import MAX_LIST_NAME_LENGTH, MAX_LISTS
 
 # Our export puts an apostrophe before anything that a spreadsheet would evaluate as a formula.
 _FORMULA_ESCAPE_PATTERN = re.compile(r"(^|[;\t])'(?=[\s\"]*[-+=@])")
-_HEADER_PATTERN = re.compile(
-    r"list[ _]?(name)?\W+(account|member)|(account|member)([ _]?address)?\W+list", re.IGNORECASE
+# Titles of columns, the clearest first.
+_LIST_TITLES = ("listname", "list", "liste", "lista", "group", "gruppe", "groupe", "grupo", "name")
+_MEMBER_TITLES = (
+    *("accountaddress", *csv_files.ACCOUNT_TITLES),
+    *("member", "members", "mitglied", "membre", "miembro"),
 )
 _SAMPLE_ROWS = 1_000  # these decide the order of the columns
 
 
+class _Columns(NamedTuple):
+    name: int
+    member: int
+
+
 def read(file: IO[bytes]) -> Iterator[Record]:
     rows = (
-        (number, text, _split(to_normal_form("NFC", typed or text)))
+        (number, text, _split(to_normal_form("NFC", typed)))
         for number, text, typed in csv_files.read_rows(file)
     )
     sample = list(islice(rows, _SAMPLE_ROWS))
-    is_swapped = _has_members_first([cells for _, _, cells in sample if len(cells) == 2])
-    name = ""
+    header_number = next((number for number, _, cells in sample if _find_columns(cells)), 0)
+    is_swapped = _has_members_first(cells for _, _, cells in sample)
+    name, columns = "", None
     short_names: dict[str, str] = {}
     for number, text, cells in chain(sample, rows):
         where = f"line {number}"
-        if is_swapped:
-            cells.reverse()
-        member = csv_files.find_account(cells[-1]) if cells else None
-        if _HEADER_PATTERN.match(text.strip('"')) and "@" not in text:
+        if header := _find_columns(cells):
+            columns = header
             continue
-        if len(cells) != 2 or member is None:
+        if number < header_number and not any(map(csv_files.is_handle, cells)):
+            continue  # a title
+        pair = _choose_cells(cells, columns, is_swapped=is_swapped)
+        if not (member := len(pair) == 2 and csv_files.find_account(pair[1])):
             yield problem(
                 where, text, gettext_noop("write a list's name and one account in each line")
             )
             continue
-        full_name = storable(_FORMULA_ESCAPE_PATTERN.sub(r"\1", cells[0]))
+        full_name = storable(_FORMULA_ESCAPE_PATTERN.sub(r"\1", pair[0]))
         if name != (name := _shorten(full_name, short_names)):
             yield Preference(where=where, kind="lists", text=name)
         host = (member["host"] or "").rstrip(".")
@@ -68,20 +78,46 @@ def _shorten(name: str, short_names: dict[str, str]) -> str:
     return short_names.get(name, name)
 
 
-def _has_members_first(rows: list[list[str]]) -> bool:
+def _find_columns(cells: Sequence[str]) -> _Columns | None:
+    """Returns the columns if the cells are a header."""
+    titles = [*map(tables.to_title, cells)]
+    names = [titles.index(title) for title in _LIST_TITLES if title in titles]
+    members = [titles.index(title) for title in _MEMBER_TITLES if title in titles]
+    if names and members and names[0] != members[0]:
+        return _Columns(names[0], members[0])
+    return None
+
+
+def _has_members_first(rows: Iterable[Sequence[str]]) -> bool:
     """Compares whole columns, because a single list may be named like a handle."""
-    return sum(_has_host(first) - _has_host(second) for first, second in rows) > 0
+    pairs = (cells[:2] for row in rows if len(cells := [*filter(None, row)]) > 1)
+    return sum(_rate_as_member(first) - _rate_as_member(second) for first, second in pairs) > 0
 
 
-def _has_host(cell: str) -> bool:
-    account = csv_files.find_account(cell)
-    return bool(account and "." in (account["host"] or ""))
+def _rate_as_member(cell: str) -> int:
+    return csv_files.is_handle(cell) + bool(csv_files.find_account(cell))
+
+
+def _choose_cells(
+    cells: Sequence[str], columns: _Columns | None, *, is_swapped: bool
+) -> Sequence[str]:
+    """Returns the list's name and the member, or fewer cells if the row is unclear."""
+    if columns:
+        return [cells[column] for column in columns if column < len(cells) and cells[column]]
+    filled = [*filter(None, cells)]
+    pair = filled[:2][::-1] if is_swapped else filled[:2]
+    # A further cell is a note, unless it could just as well be the member.
+    if any(_rate_as_member(cell) >= _rate_as_member(pair[1]) for cell in filled[2:]):
+        return []
+    return pair
 
 
 def _split(text: str) -> list[str]:
-    """Splits at the delimiter that occurs last, because a list's name may contain the others."""
-    delimiters = re.findall("[\t;,|]", text.rstrip("\t;,| "))
-    cells = next(csv.reader([text], delimiter=[",", *delimiters][-1], skipinitialspace=True), [])
-    cells = [cell.strip() for cell in cells if cell.strip("\t;,| ")]
-    # A spreadsheet with another delimiter had the whole line in one cell.
-    return _split(cells[0]) if len(cells) == 1 and len(cells[0]) < len(text) else cells
+    """Prefers the delimiter that sets a handle apart, and then the one that occurs last.
+
+    A list's name may contain the other delimiters.
+    """
+    delimiters = re.findall(f"[{tables.DELIMITERS}]", text.rstrip(f"{tables.DELIMITERS} "))
+    splits = [tables.split(text, delimiter) for delimiter in dict.fromkeys(reversed(delimiters))]
+    with_handle = (cells for cells in splits if any(map(csv_files.is_handle, cells)))
+    return next(chain(with_handle, splits), [text])

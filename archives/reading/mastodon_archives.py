@@ -12,7 +12,6 @@ from django.conf import settings
 from django.utils.translation import gettext_noop
 
 from archives.audience import Source
-from archives.reading.decoding import has_undecoded_bytes
 from archives.reading.json_records import (
     SHAPE_ERRORS,
     Json,
@@ -30,7 +29,6 @@ from archives.reading.records import (
     MISSING_MEDIA_MESSAGE,
     POLL_AS_TEXT_MESSAGE,
     PROFILE_SKIPPED_MESSAGE,
-    UNKNOWN_ENCODING_MESSAGE,
     Attachment,
     Problem,
     Tweet,
@@ -130,12 +128,9 @@ def _read_sorted(
 def _to_record(post: Json, zip: Zip | None, folder: str) -> Tweet | Problem:
     where = f"post {excerpt(post['id'].rstrip('/').rpartition('/')[2])}"
     try:
-        tweet = _read_post(post, where, zip, folder)
+        return _read_post(post, where, zip, folder)
     except SHAPE_ERRORS:
         return problem(where, "", gettext_noop("this post can't be read"))
-    if has_undecoded_bytes(tweet.text + tweet.content_warning):
-        return problem(where, tweet.text, UNKNOWN_ENCODING_MESSAGE)
-    return tweet
 
 
 def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:

@@ -12,7 +12,6 @@ from django.utils.translation import gettext_noop
 
 from archives.audience import Source
 from archives.reading import csv_files, domain_files, own_preferences
-from archives.reading.decoding import has_undecoded_bytes
 from archives.reading.json_records import (
     SHAPE_ERRORS,
     Json,
@@ -28,7 +27,6 @@ from archives.reading.records import (
     MISSING_MEDIA_MESSAGE,
     POLL_AS_TEXT_MESSAGE,
     PROFILE_SKIPPED_MESSAGE,
-    UNKNOWN_ENCODING_MESSAGE,
     Attachment,
     Kind,
     ListEntry,
@@ -97,7 +95,6 @@ _MAX_FOLDER_LENGTH = 50  # characters
 _READERS: Mapping[str, Callable[[object], object]] = {
     name: is_true if isinstance(default, bool) else text_of for name, default in ATTRIBUTES.items()
 } | {"language": keyword_of}
-_TEXT_ATTRIBUTES = [name for name, read in _READERS.items() if read is text_of]
 
 
 @dataclass(frozen=True, slots=True)
@@ -232,11 +229,6 @@ def read_tweets(
             yield problem(
                 where, "", gettext_noop("this tweet has no readable id, created_at or content")
             )
-            continue
-        if has_undecoded_bytes(
-            tweet.text + "".join(getattr(tweet, name) for name in _TEXT_ATTRIBUTES)
-        ):
-            yield problem(where, tweet.text, UNKNOWN_ENCODING_MESSAGE)
         else:
             yield tweet
 

@@ -25,7 +25,6 @@ MAX_TEXT_BYTES = 1024 * MEGABYTE  # unpacked bytes of the files that are parsed
 MAX_TWEETS = 500_000
 MAX_RECORD_LENGTH = 500_000  # characters of one tweet's JSON
 MAX_LINES = 100_000  # per list
-MAX_LINE_LENGTH = 4000
 _EXCERPT_LENGTH = 100
 
 
@@ -145,7 +144,6 @@ class Tweet(Attributes):
 MISSING_MEDIA_MESSAGE = gettext_noop("a picture or video is not in the file")
 POLL_AS_TEXT_MESSAGE = gettext_noop("the poll is kept as text")
 PROFILE_SKIPPED_MESSAGE = gettext_noop("the profile is not imported; set it in Settings")
-UNKNOWN_ENCODING_MESSAGE = gettext_noop("this text has an unknown encoding; save it as UTF-8")
 
 
 def with_poll(text: str, options: Iterable[tuple[str, object]]) -> str:

@@ -18,12 +18,10 @@ from django.utils.translation import gettext_noop
 
 from archives.audience import Source
 from archives.reading import x_tweets
-from archives.reading.decoding import as_windows_1252, has_undecoded_bytes
 from archives.reading.json_records import SHAPE_ERRORS, Json, too_many_tweets_error
 from archives.reading.records import (
     MAX_TWEETS,
     MISSING_MEDIA_MESSAGE,
-    UNKNOWN_ENCODING_MESSAGE,
     Problem,
     Tweet,
     Unreadable,
@@ -53,8 +51,6 @@ CREATE TABLE restricted (id INTEGER PRIMARY KEY);
 _NEARBY_NOTES_SQL = "SELECT json FROM note WHERE at_ms BETWEEN :at - 2000 AND :at + 2000 LIMIT 25"
 _MULTI_FILE_PATTERN = re.compile(r"\.part[1-9]|Grailbird")
 _MAX_PROTECTION_CHANGES = 100
-# These languages use the Windows code page 1252.
-_WESTERN_LANGUAGES = ("ca", "da", "de", "en", "es", "fi", "fr", "it", "nl", "no", "pt", "sv")
 
 
 @dataclass(frozen=True, slots=True)
@@ -156,18 +152,13 @@ def _read_sorted(
     yield from summarize_skipped(skipped)
 
 
-def _to_record(
-    tweet: XTweet, database: sqlite3.Connection, context: _ZipContext
-) -> Tweet | Problem:
+def _to_record(tweet: XTweet, database: sqlite3.Connection, context: _ZipContext) -> Tweet:
     where = f"tweet {tweet.id}"
-    if has_undecoded_bytes(tweet.text) and tweet.language not in _WESTERN_LANGUAGES:
-        return problem(where, tweet.text, UNKNOWN_ENCODING_MESSAGE)
-
     notes = (
         json.loads(note) for (note,) in database.execute(_NEARBY_NOTES_SQL, {"at": tweet.at_ms})
     )
     restricted = database.execute("SELECT 1 FROM restricted WHERE id = ?", [tweet.id]).fetchone()
-    text = as_windows_1252(x_tweets.find_full_text(tweet, notes))
+    text = x_tweets.find_full_text(tweet, notes)
     quote_id, quote_url = x_tweets.find_quote(text)
     parent_url = x_tweets.url_of(tweet.parent_id, tweet.parent_name) if tweet.parent_id else ""
     record = Tweet(

@@ -49,9 +49,6 @@ SAVED = {
     "semicolon and CRLF": f"\n{ALONE};\n".replace("\n", "\r\n"),
     "byte-order mark": ALONE.encode("utf-8-sig"),
     "UTF-16": ALONE.encode("utf-16"),
-    "code page": ALONE.encode("cp1252"),
-    "a fence of Markdown": f"```js\n{ALONE}\n```\n",
-    "last commas": ALONE.replace('"urls": []', '"urls": [],'),
     "a typed language": ALONE.replace('"en"', '" EN. "'),
     "a tweet twice": x_file(SECOND, FIRST, SECOND),
 }
@@ -71,6 +68,7 @@ REFUSED = {
     "cut off or too long in line 6": ALONE[: ALONE.index("Mar")],
     "too long": x_file(x_tweet(1, "a" * MAX_RECORD_LENGTH)),
     "damaged": '[{"a":' + "[" * 100_000,
+    "save it as UTF-8": ALONE.encode("cp1252"),
     "each part by itself": ALONE + ALONE,
     "newer version": own_zip({"manifest.json": '{"format": "microblog-archive", "version": 2}'}),
 }
@@ -124,11 +122,6 @@ def test_broken_tweets_are_named_and_retweets_and_earlier_versions_counted():
     assert retweets.cause == "retweets are not imported; the file has 2"
     assert earlier.cause == "earlier versions of edited tweets are not imported; the file has 1"
     assert reply.parent_key == edited.key == "x:2"
-
-
-def test_a_text_in_an_unknown_code_page_is_not_guessed():
-    [record] = records_of(x_file(x_tweet(1, "Привет", lang="ru")).encode("cp1251"))
-    assert "UTF-8" in record.cause
 
 
 def test_a_long_tweet_keeps_the_link_to_the_tweet_that_it_quotes():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from archives.reading import Problem, Unreadable, recognise
+from archives.reading import Problem, Unreadable, count, recognise
 from tests.support.samples.archives import BLOCKS, BOOKMARKS, FOLLOWS, MUTES, as_file, records_of
 
 SAMPLES = {"follows": FOLLOWS, "mutes": MUTES, "blocks": BLOCKS, "bookmarks": BOOKMARKS}
@@ -131,6 +131,67 @@ def test_lists_of_people_keep_their_names(way):
         *("Bäcker", "bob", "carol"),
         *("#1, to me", "bob"),
     ]
+
+
+@pytest.mark.parametrize("other_lines", [0, 200])
+@pytest.mark.parametrize(
+    ("name", "encoding"),
+    [
+        ("Родители", "cp1251"),
+        ("Chöre Süd", "mac_roman"),
+        ("Přátelé", "cp1250"),
+        ("合唱団の友達", "cp932"),
+        *((name, "cp1252") for name in ("Niños", "España", "Música", "Crème", "Città", "Größe")),
+    ],
+)
+def test_the_name_of_a_list_survives_its_code_page(name, encoding, other_lines):
+    text = "Friends;carol@example.org\n" * other_lines + f"{name};@bob\n"
+    assert records_of(text.encode(encoding), name="lists.csv")[-1].list_name == name
+
+
+def test_a_code_page_that_shows_too_late_asks_for_utf_8():
+    text = "Friends;carol@example.org\n" * 21_000 + "Родители;@bob\n"
+    with pytest.raises(Unreadable, match="save it as UTF-8"):
+        count(as_file(text.encode("cp1251")), "lists")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Member,List\n@alice,Choir\n@bob,Choir\n",
+        "@alice,Choir\n@bob,Choir\n",
+        "Choir,alice\nChoir,bob\n",
+        "Choir,@alice,soprano\nChoir,@bob,bass\n",
+        "Choir;@alice;soprano, alto\nChoir;@bob;\n",
+        "Our club;2026\nName;Benutzername;Liste\nAlice Brandt;alice;Choir\nBob;bob;Choir\n",
+    ],
+)
+def test_typed_lists_of_people_are_read(text):
+    records = records_of(text, name="lists.csv")
+    assert [getattr(record, "name", record.text) for record in records] == ["Choir", "alice", "bob"]
+
+
+def test_a_second_member_in_a_line_is_not_dropped_silently():
+    [record] = records_of("Choir,alice,bob\n", kind="lists")
+    assert "one account in each line" in record.cause
+
+
+@pytest.mark.parametrize("title", ["", "Our choir\n"])
+def test_a_table_of_members_is_read_by_its_column_of_usernames(title):
+    assert read(f"{title}Name;Benutzername\nAlice Brandt;alice\n", "follows") == [
+        ("alice", "", True)
+    ]
+
+
+def test_names_in_one_line_get_a_message_that_says_what_to_change():
+    with pytest.raises(Unreadable, match="one account in each line"):
+        records_of("alice, bob, carol", kind="follows")
+
+
+@pytest.mark.parametrize("values", ["NEPRAVDA,true,", "true,PRAVDA"])
+def test_an_unknown_truth_value_of_a_follow_is_a_problem(values):
+    *_, record = records_of(f"{FOLLOWS}dan,{values}\n")
+    assert record.cause.endswith("must be true or false")
 
 
 def test_a_list_may_be_named_like_a_handle():

@@ -164,15 +164,42 @@ def test_lists_are_read_as_people_save_them(content):
     assert (rule.domain, rule.severity, problems) == ("xn--bcher-kva.example", "suspend", [])
 
 
+@pytest.mark.parametrize("header", ["domain,action\n", "Domain,Stufe\n", "Server,Note\n", ""])
+def test_a_row_with_a_mild_severity_is_never_suspended(header):
+    text = f"{header}spam.example,silence\nfriend.example,noop\nbad.example,suspend"
+
+    rules, problems = domain_lists.read(text.replace(",", ";").encode())
+
+    assert ([rule.severity for rule in rules], problems) == (["silence", "noop", "suspend"], [])
+
+
+@pytest.mark.parametrize(
+    ("content", "rejects_media", "comment"),
+    [
+        (f"{HEADER}a.example,suspend,WAHR,FALSCH,,FALSCH".replace(",", ";").encode(), True, ""),
+        (f"{HEADER}a.example,suspend,VRAI,FAUX,a;b;c;d;e;f;g,FAUX".encode(), True, "a;b;c;d;e;f;g"),
+        (b"a.example,sends spam, mostly", False, ""),
+        (f'"{HEADER.strip()}";\n"a.example,suspend,true,,""a, b"",";'.encode(), True, "a, b"),
+        (f"{HEADER}a.example,suspend,,,Рассылает спам,".encode("cp1251"), False, "Рассылает спам"),
+        (b'a.example,suspend,,,"open\n', False, "open"),
+    ],
+    ids=["German", "French", "note", "one cell", "Cyrillic", "stray quote"],
+)
+def test_a_spreadsheet_changes_no_rule(content, rejects_media, comment):
+    [rule], problems = domain_lists.read(content)
+
+    assert (rule.domain, rule.severity, problems) == ("a.example", "suspend", [])
+    assert (rule.reject_media, rule.public_comment) == (rejects_media, comment)
+
+
 @pytest.mark.parametrize(
     ("text", "error"),
     [
-        ('a.example,suspend,,,"open\nb.example', "not valid CSV"),
         ("a.example,ban", "severity must be"),
         (HOST, "own domain"),
         ("a.example\n" * 50_001, "at most 50,000"),
     ],
-    ids=["quote", "severity", "own", "long"],
+    ids=["severity", "own", "long"],
 )
 def test_a_bad_list_is_refused_with_its_reason(moderator, text, error):
     assert error in preview(moderator, text)
