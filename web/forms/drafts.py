@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from datetime import UTC, datetime
 from zoneinfo import ZoneInfo
 
 from django.utils.translation import gettext as _
@@ -16,6 +17,7 @@ from web.lookups import find_users
 from web.pages.field_errors import describe_problem
 from web.wording import reword
 
+_LATEST_TIME = datetime(9999, 12, 31, tzinfo=UTC)  # an app's later time overflows in some zones
 _FIELD_PATTERN = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>[a-z_]*): ")
 
 
@@ -50,7 +52,7 @@ def _present(draft: Json, zone: ZoneInfo, users: Mapping[str, UserSummary]) -> J
     return draft | {
         "page": draft_url(draft),
         "parts": posts,
-        "local_time": time and parse_time(time).astimezone(zone),
+        "local_time": time and min(parse_time(time), _LATEST_TIME).astimezone(zone),
         "failure": failure,
         "to": to,
     }

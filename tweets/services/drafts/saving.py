@@ -1,7 +1,7 @@
 """Saves, changes, posts and deletes drafts. `scheduling` posts the scheduled drafts when due."""
 
 from collections.abc import Sequence
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from typing import TypedDict, Unpack
 
 from django.utils import timezone
@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import Conflict, Invalid
 from common.fediverse.handles import find_mentioned_names
-from common.ids import created_at, first_id_at, new_id
+from common.ids import MAX_ID, created_at, first_id_at, new_id
 from grpc_services.clients import media
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Tweet
 from hydration.shapes import Json
@@ -32,6 +32,8 @@ from tweets.text.entities import index_mentions
 # These limits are per user. Scheduled tweets count as drafts.
 MAX_DRAFTS = 300
 MAX_SCHEDULE_AHEAD = timedelta(days=730)
+# Mastodon's API has no drafts, so apps such as Moshidon schedule one for this time or later.
+NEVER = datetime(5000, 1, 1, tzinfo=UTC)
 # How many tweets a user may schedule within a minute of each other. More would flood feeds and
 # delay other users' scheduled tweets.
 MAX_SCHEDULED_PER_MINUTE = 60
@@ -196,7 +198,7 @@ def _check_time(moment: datetime | None) -> None:
     now = timezone.now()
     if moment and moment <= now:
         raise Invalid.of_field("scheduled_at", _("must be in the future"))
-    if moment and moment > now + MAX_SCHEDULE_AHEAD:
+    if moment and now + MAX_SCHEDULE_AHEAD < moment < NEVER:
         raise Invalid.of_field(
             "scheduled_at", _("must be within %(limit)s days") % {"limit": MAX_SCHEDULE_AHEAD.days}
         )
@@ -242,7 +244,12 @@ def _lock_drafts_of(user_id: int) -> None:
 
 def _store(draft: Draft, *, is_new: bool) -> None:
     draft.updated_at, draft.due_at = timezone.now(), draft.scheduled_at
-    draft.position = _find_position(draft, draft.scheduled_at) if draft.scheduled_at else new_id()
+    if not draft.scheduled_at:
+        draft.position = new_id()
+    elif draft.scheduled_at < NEVER:
+        draft.position = _find_position(draft, draft.scheduled_at)
+    else:  # no id can encode its time, so it only sorts after the drafts that will be posted
+        draft.due_at, draft.position = None, MAX_ID // 2 + draft.id
     draft.save(force_insert=is_new)
     _hold_media(draft)
     references.record(draft)
