@@ -33,22 +33,34 @@ _END_TAGS = {
     name: re.compile(rf"</{name}[\s/>]|\Z", re.IGNORECASE | re.ASCII)
     for name in ("title", "script", "style", "noscript", "textarea", "template", "svg")
 }
+# The pages with which Anubis, DataDome, DDoS-Guard and Cloudflare check for robots have such a
+# script. The first pattern is searched in its start tag, and the second begins its content.
+_ROBOT_CHECK_TAG = re.compile(
+    r"anubis_challenge|/\.within\.website/x/cmd/anubis/|captcha-delivery\.com/c\.js"
+    r"|/ddos-guard/js-challenge/"
+)
+_ROBOT_CHECK_SCRIPT = re.compile(r"\s*+(?:\(function ?\(\) ?\{\s*+)?window\._cf_chl_opt\b")
 
 
 class Excerpt(NamedTuple):
     document: LexborHTMLParser
     json_ld: list[str]
     noscript: str  # the HTML for browsers without scripts
+    is_robot_check: bool
 
 
 def take_excerpt(text: str) -> Excerpt:
     html, noscript, json_ld = "", "", []
-    json_room = _MAX_JSON_LENGTH
+    json_room, is_robot_check = _MAX_JSON_LENGTH, False
     for name, tag, content in _find_elements(text):
         if name == "title":
             html += f"<title>{content[:_MAX_TAG_LENGTH]}</title>"
         elif name == "noscript" and len(noscript) + len(content) <= _MAX_TAG_LENGTH:
             noscript += content
+        elif name == "script" and (
+            _ROBOT_CHECK_TAG.search(tag) or _ROBOT_CHECK_SCRIPT.match(content)
+        ):
+            is_robot_check = True
         elif name == "script" and "ld+json" in tag.lower() and len(content) <= json_room:
             json_room -= len(tag) + len(content)
             json_ld.append(content)
@@ -58,7 +70,7 @@ def take_excerpt(text: str) -> Excerpt:
             html += tag
         if len(html) > _MAX_EXCERPT_LENGTH:
             break
-    return Excerpt(LexborHTMLParser(html), json_ld, noscript)
+    return Excerpt(LexborHTMLParser(html), json_ld, noscript, is_robot_check)
 
 
 def _find_elements(text: str) -> Iterator[tuple[str, str, str]]:

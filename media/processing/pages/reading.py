@@ -44,6 +44,8 @@ def read(source: Path, charset: str, url: str) -> Page:
     excerpt = _parse(source.read_bytes(), charset)
     document = excerpt.document
     tags = _read_tags(document)
+    if excerpt.is_robot_check and not tags["og:title"]:  # Anubis can pass on the real page's tags
+        return Page()
     metadata = page_data.read_json_ld(excerpt.json_ld)
     stated_names = tags["og:site_name"] + tags["application-name"] + metadata.site_names
     site_names = [name[:MAX_TITLE_LENGTH] for name in stated_names[:_MAX_NAMES]] + _list_host_names(

@@ -175,6 +175,32 @@ def test_a_redirect_to_a_gate_makes_no_card(
     assert linked_site.requested[-1] == location
 
 
+ANUBIS = '<script id="anubis_challenge" type="application/json">{}</script>'
+
+
+@pytest.mark.parametrize(
+    ("markup", "has_card"),
+    [
+        (ANUBIS, False),
+        ('<script src="/.within.website/x/cmd/anubis/static/js/main.mjs"></script>', False),
+        ("<script>(function(){window._cf_chl_opt = {cvId: '3'};})();</script>", False),
+        ('<script src="https://ct.captcha-delivery.com/c.js"></script>', False),
+        ("", True),
+        ('<script src="/cdn-cgi/challenge-platform/scripts/jsd/main.js"></script>', True),
+        ('<script>var article = "anubis_challenge and window._cf_chl_opt"</script>', True),
+        (f'<meta property="og:title" content="Trains">{ANUBIS}', True),
+    ],
+)
+def test_a_check_for_robots_makes_no_card(
+    linked_site: LinkedSite, author: Person, markup: str, has_card: bool
+) -> None:
+    head = '<title>Sind Sie ein Mensch?</title><meta name="robots" content="noindex,nofollow">'
+
+    card = linked_site.preview(author, linked_site.serve(html(head + markup)))
+
+    assert (card is not None) == has_card
+
+
 ORDINARY = {
     "a shortener": ("/abc", "/news/trains", page()),
     "a video's id": ("/abc", "/watch?v=abc", page()),
