@@ -79,8 +79,11 @@ def read_context(tweet: ThreadPosition, *, viewer_id: int | None) -> Json:
     The author's continuations come first, and the other replies follow depth first. As in
     `read_conversation`, a reply that the viewer may not see hides its branch. A direct message also
     gets the messages of its chat, and both of its lists are in the order of time.
+
+    Apps cannot page through ancestors, so a member gets as many of them as of descendants.
     """
-    ancestor_ids = reply_trees.find_ancestors_with_gaps(tweet).ids
+    max_ancestors = MAX_DESCENDANTS if viewer_id else MAX_ANCESTORS
+    ancestor_ids = reply_trees.find_ancestors_with_gaps(tweet, max_ancestors).ids
     gaps = reply_trees.find_gaps(tweet)
     top_ids = [tweet.entry_id, *ancestor_ids]
     entries = read_entries([*top_ids, *_find_descendants(tweet, gaps)], viewer_id)
@@ -96,9 +99,10 @@ def read_context(tweet: ThreadPosition, *, viewer_id: int | None) -> Json:
             own_json, ancestors, descendants, viewer_id=viewer_id, max_descendants=MAX_DESCENDANTS
         )
         ancestors = sorted(earlier[:MAX_ANCESTORS], key=_id_of)
-        descendants = sorted(_cut_descendants(later), key=_id_of)
+        descendants = sorted(_cut(later), key=_id_of)
     else:
-        descendants = _cut_descendants(descendants)
+        ancestors = _cut(ancestors[::-1])[::-1]
+        descendants = _cut(descendants)
     return {"ancestors": ancestors, "descendants": descendants, "is_remote": "url" in own_json}
 
 
@@ -127,7 +131,7 @@ def _in_reading_order(tweet: ThreadPosition, replies: dict[int, Json], gaps: Gap
     return continuations + others
 
 
-def _cut_descendants(tweets: list[Json]) -> list[Json]:
+def _cut(tweets: list[Json]) -> list[Json]:
     """Ends the list at `MAX_DESCENDANTS`, or earlier if it reaches `MAX_DESCENDANT_BYTES`."""
     free_bytes = MAX_DESCENDANT_BYTES
     for count, tweet in enumerate(tweets):

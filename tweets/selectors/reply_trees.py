@@ -94,14 +94,14 @@ def find_gaps(tweet: ThreadPosition) -> Gaps:
     return Gaps(dict(rows.values_list("id", "parent_id")[:_MAX_GAPS]))
 
 
-def find_ancestors_with_gaps(tweet: ThreadPosition) -> Ancestors:
+def find_ancestors_with_gaps(tweet: ThreadPosition, limit: int = MAX_ANCESTORS) -> Ancestors:
     """Returns the tweet's ancestors, including deleted tweets."""
     if tweet.parent_id is None:
         return Ancestors([], has_more=False)
-    ids = [id for (id,) in fetch("tweets", _ANCESTORS_SQL, id=tweet.id, depth=MAX_ANCESTORS)]
+    ids = [id for (id,) in fetch("tweets", _ANCESTORS_SQL, id=tweet.id, depth=limit)]
     if tweet.root_id and tweet.root_id not in ids:  # earlier versions did not store gaps
         ids.insert(0, tweet.root_id)
-    return Ancestors(ids[-MAX_ANCESTORS:], len(ids) > MAX_ANCESTORS)
+    return Ancestors(ids[-limit:], len(ids) > limit)
 
 
 def find_thread_posts(tweet: ThreadPosition, gaps: Gaps) -> list[int]:

@@ -4,11 +4,13 @@ from typing import Any
 
 import pytest
 from django.db import connection
+from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.utils.html import strip_tags
 
 from accounts import services
 from accounts.models import User
+from common.ids import new_ids
 from grpc_services.domain import recipients
 from mastodon_api.ids import tweet_id_of
 from tests.support.factories import TweetFactory
@@ -176,6 +178,19 @@ def test_remote_messages_form_a_conversation(alice: User, alices: AppClient) -> 
     last = make_remote_tweet(dora, "tea", to=[alice], visibility="mentioned")
 
     assert read(alices, last.id) == (["six"], [])
+
+
+def test_a_member_gets_as_many_posts_above_as_below(alice: User, bobs: AppClient) -> None:
+    count = MAX_DESCENDANTS + 5
+    ids = new_ids(count + 1)
+    Tweet.objects.bulk_create(
+        TweetFactory.build(id=id, user_id=alice.id, content=str(number), parent_id=parent_id)
+        for number, (id, parent_id) in enumerate(zip(ids, [None, *ids], strict=False))
+    )
+
+    assert read(bobs, ids[-1]) == (numbers(count - MAX_DESCENDANTS, count), [])
+    as_guest = Client().get(f"/api/v1/statuses/{ids[-1]}/context").json()
+    assert len(as_guest["ancestors"]) == MAX_ANCESTORS
 
 
 def test_a_long_conversation_gives_its_newest_messages(
