@@ -53,7 +53,7 @@ def read(file: IO[bytes]) -> Iterator[Record]:
                 where, text, gettext_noop("write a list's name and one account in each line")
             )
             continue
-        full_name = storable(_FORMULA_ESCAPE_PATTERN.sub(r"\1", pair[0]))
+        full_name = storable(_FORMULA_ESCAPE_PATTERN.sub(r"\1", pair[0])).replace("\xa0", " ")
         if name != (name := _shorten(full_name, short_names)):
             yield Preference(where=where, kind="lists", text=name)
         host = (member["host"] or "").rstrip(".")

@@ -114,6 +114,7 @@ SAVED_LISTS = {
     "titles, a mark and CRLF": f"List name,Account address\n{LISTS}".replace("\n", "\r\n").encode(
         "utf-8-sig"
     ),
+    "a no-break space": LISTS.replace("to me", "to\xa0me"),
     "accents as macOS writes them": LISTS.replace("ä", "a\u0308"),
     "empty columns": SAVED["empty columns"](LISTS),
     "a line in one cell": SAVED["a line in one cell"](LISTS),
