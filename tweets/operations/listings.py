@@ -138,20 +138,28 @@ def list_of_user(
     return serialize(tweets, pinned=join_json(pinned_tweets))
 
 
-@lists_tweets("GET /users/{name}/tweets/public", id="list_public_tweets_of_user")
+@lists_tweets(
+    "GET /users/{name}/tweets/public",
+    id="list_public_tweets_of_user",
+    query=serializers.PublicOfUserQuery,
+)
 def list_public_of_user(
-    caller: OptionalAuth, name: str, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
+    caller: OptionalAuth,
+    name: str,
+    cursor: Cursor = None,
+    limit: int = DEFAULT_LIMIT,
+    without: str = "",
 ) -> bytes:
     """A user's public tweets.
 
     `name` is an id or a username. The newest tweet comes first. Includes replies, but neither
     reposts nor imported tweets. It covers the user's newest 10,000 tweets and reposts. The user's
-    RSS feed shows the first page.
+    RSS feed shows the first page without replies to others.
     """
     viewer_id, author_id = caller.viewer_id, selectors.get_author_id(name)
     if not load_people([author_id], viewer_id=viewer_id).may_see(None, author_id=author_id):
         raise no_such("user")
-    find = partial(profiles.public_of_author, author_id)
+    find = partial(profiles.public_of_author, author_id, with_replies=without != "replies")
     return serialize_page(read_page(find, viewer_id=viewer_id, cursor=cursor, limit=limit))
 
 

@@ -51,10 +51,12 @@ _END_OF_PAGE_SQL = "SELECT CASE WHEN count(*) < %s THEN 0 ELSE min(id) END FROM 
 # The subqueries hide their values from the planner, which then reads only as far as the page needs.
 _PUBLIC_SQL = """
 SELECT id FROM (
-    SELECT id, visibility, repost_of_id FROM tweets_tweet
+    SELECT id, visibility, repost_of_id, parent_id IS NULL OR parent_user_id = user_id AS is_own
+    FROM tweets_tweet
     WHERE user_id = (SELECT %s) AND NOT imported ORDER BY id DESC LIMIT (SELECT %s)
 ) posted
-WHERE visibility = %s AND repost_of_id IS NULL AND id < %s ORDER BY id DESC LIMIT %s
+WHERE visibility = %s AND repost_of_id IS NULL AND (is_own OR %s) AND id < %s
+ORDER BY id DESC LIMIT %s
 """
 
 
@@ -173,9 +175,13 @@ def _exceptions(
             yield newest_of(author_entries.filter(tab), "visibility", MENTIONED), addresses_viewer()
 
 
-def public_of_author(author_id: int, key: int | None, limit: int) -> list[ListedEntry]:
+def public_of_author(
+    author_id: int, key: int | None, limit: int, *, with_replies: bool = True
+) -> list[ListedEntry]:
     """Lists the author's public tweets and replies, without reposts and imported tweets."""
-    rows = execute("tweets", _PUBLIC_SQL, [author_id, PUBLIC_DEPTH, PUBLIC, key or MAX_ID, limit])
+    rows = execute(
+        "tweets", _PUBLIC_SQL, [author_id, PUBLIC_DEPTH, PUBLIC, with_replies, key or MAX_ID, limit]
+    )
     return [ListedEntry(id, id) for (id,) in rows]
 
 

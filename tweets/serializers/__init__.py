@@ -27,6 +27,7 @@ from tweets.serializers.listings import (
     OwnTweetsAnswer,
     ProfileQuery,
     ProfileTweetsAnswer,
+    PublicOfUserQuery,
     PublicQuery,
     QuotesAnswer,
     TweetLookupAnswer,

@@ -5,7 +5,7 @@ from typing import Any
 from rest_framework import serializers
 
 from common.http.lookups import CommaListField, IdsField
-from common.http.pagination import BoundedQuery, previous_field
+from common.http.pagination import BoundedQuery, PageQuery, previous_field
 from common.http.serializers import (
     OptionField,
     TextField,
@@ -43,6 +43,10 @@ class HashtagQuery(TimelineQuery):
     origin = OptionField(
         ["local", "remote"], required=False, help_text="only from this site, or from other servers"
     )
+
+
+class PublicOfUserQuery(PageQuery):
+    without = OptionField(["replies"], required=False, help_text="`replies` to other users")
 
 
 class ProfileQuery(BoundedQuery):

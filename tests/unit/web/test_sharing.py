@@ -8,6 +8,8 @@ from django.test import Client
 
 from accounts.models import User
 from tests.support.factories import TweetFactory
+from tests.support.features.timelines import Person
+from tests.support.features.uploads import make_image, post_image
 from tests.unit.web.conftest import Visit
 
 BROWSER = {"accept": "text/html,*/*;q=0.8"}
@@ -73,3 +75,28 @@ def test_a_banner_has_the_colours_of_the_avatar(alice: User) -> None:
     )
 
     assert avatar == banner != other
+
+
+@pytest.mark.parametrize("address", ["/@alice/rss", "/tags/film/rss"])
+def test_rss_has_an_authors_thread_but_no_reply_to_others(
+    alice: User, bob: User, address: str
+) -> None:
+    author = Person(alice)
+    for parent_id, text in [(author.post("News"), "More"), (Person(bob).post("Rye?"), "Never")]:
+        response = author.client.post(f"/tweet/{parent_id}/reply", {"content": f"{text} #film"})
+        assert response.status_code == 200
+
+    feed = Client().get(address).text
+
+    assert ("More" in feed, "Never" in feed) == (True, False)
+
+
+def test_rss_breaks_the_lines_of_a_text_but_adds_no_tag_to_a_description(alice: User) -> None:
+    client, image = Person(alice).client, make_image(alice.id)
+    client.patch(f"/media/{image.id}", {"alt": "first line\nsecond line"})
+    post_image(client, image, content="one\ntwo")
+
+    feed = unescape(Client().get("/@alice/rss").text)
+
+    assert "one<br>two" in feed
+    assert 'alt="first line\nsecond line"' in feed

@@ -11,6 +11,7 @@ from django.conf import settings
 from django.http import HttpResponse
 from django.utils.feedgenerator import Rss201rev2Feed
 from django.utils.html import format_html, format_html_join
+from django.utils.safestring import SafeString
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.views.decorators.http import conditional_page
@@ -70,13 +71,15 @@ def robots(request: Request) -> HttpResponse:
 @page
 @_english
 def rss(request: Request, name: str) -> HttpResponse:
-    """Serves the user's newest public tweets, without reposts."""
+    """Serves the user's newest public tweets, without reposts and replies to others."""
     _require_public_site()
     user = accounts.get_user(name)["user"]
     if "url" in user:
         raise NotFound(_("people on other servers have no feed here"))
     with _anonymously(request):
-        items = tweets.list_public_of_user(user["id"], limit=_NUM_ITEMS)["tweets"]
+        items = tweets.list_public_of_user(user["id"], limit=_NUM_ITEMS, without="replies")[
+            "tweets"
+        ]
     return _render_feed(
         request,
         items,
@@ -98,11 +101,20 @@ def hashtag_rss(request: Request, tag: str) -> HttpResponse:
             items = get_tweets(tweet["id"] for tweet in items)
     return _render_feed(
         request,
-        (tweet for tweet in items if tweet["visibility"] == PUBLIC),
+        (
+            tweet
+            for tweet in items
+            if tweet["visibility"] == PUBLIC and not _replies_to_other(tweet)
+        ),
         title=f"#{tag}",
         path=f"/tags/{tag}",
         description=f"#{tag} on {accounts.get_cached_site_profile().name}",
     )
+
+
+def _replies_to_other(tweet: Tweet) -> bool:
+    is_reply = tweet["parent_id"] or tweet["parent_url"] is not None
+    return bool(is_reply) and tweet["parent_user_id"] != tweet["user_id"]
 
 
 def _require_public_site() -> None:
@@ -164,12 +176,13 @@ def _render_item(tweet: Tweet, site: str) -> str:
         html += "<blockquote>Removed by its author</blockquote>"
     for attribute in ("href", "src"):
         html = html.replace(f'{attribute}="/', f'{attribute}="{site}/')
-    return html.replace("\n", "<br>")
+    return html
 
 
 def _render_tweet(tweet: Tweet) -> str:
     """Renders the warning, the content, the poll and the attachments."""
-    html = format_html("{}{}{}", render_content(tweet), _render_poll(tweet), _render_media(tweet))
+    content = SafeString(render_content(tweet).replace("\n", "<br>"))
+    html = format_html("{}{}{}", content, _render_poll(tweet), _render_media(tweet))
     if warning_of(tweet):
         return format_html("<p><b>{}</b></p><hr>{}", preview(tweet), html)
     return html
