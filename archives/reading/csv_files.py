@@ -103,8 +103,8 @@ def recognise(file: IO[bytes], *, name: str, kind: Kind | None) -> Kind:
     }
     has_members = "lists" in {kind, *named_kinds} and any(map(_has_member, rows))
     if not (header.titles or has_tweets or has_members or _has_accounts(rows)):
-        expected_kind = kind or min(named_kinds, default="tweets")
-        raise Unreadable(str(_FORMAT_MESSAGES.get(expected_kind, UNKNOWN_FORMAT_MESSAGE)))
+        expected_kind = kind or min(named_kinds, default=None)
+        raise Unreadable(str(_FORMAT_MESSAGES.get(expected_kind or "", UNKNOWN_FORMAT_MESSAGE)))
     if _DOMAIN_LIST_PATTERN.search(f"{name} {head[0].text}"):
         raise Unreadable(_("lists servers; this site talks to no other server"))
 
