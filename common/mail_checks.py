@@ -4,12 +4,18 @@ A wrong sender or password does not prevent the site from starting. Its mails re
 the configuration is corrected.
 """
 
+import re
 from email import policy
 from email.errors import MessageDefect, ObsoleteHeaderDefect
 from email.headerregistry import Address
 
 from django.core.exceptions import ImproperlyConfigured
-from django.utils.encoding import punycode
+
+from common.email_domains import to_ascii_domain
+
+# Microsoft 365 responds like this if log-in by password is off. It also sends 5.7.139 for a wrong
+# password, so that code does not tell.
+_NO_PASSWORDS_PATTERN = re.compile(r"\b5\.7\.30\b|authentication is disabled", re.IGNORECASE)
 
 
 def check_login(name: str, user: str | None, password: str | None) -> None:
@@ -18,6 +24,13 @@ def check_login(name: str, user: str | None, password: str | None) -> None:
         raise ImproperlyConfigured(
             f"{name}: the user and password must be ASCII; choose another password at the server"
         )
+
+
+def advise_on_login(error: OSError, *, otherwise: str) -> str:
+    """Returns the remedy for a failed log-in, which may have nothing to do with the password."""
+    if _NO_PASSWORDS_PATTERN.search(str(error)):
+        return "allow password log-in (SMTP AUTH) at your mail provider, or use another relay"
+    return otherwise
 
 
 def check_sender(name: str, sender: str) -> str:
@@ -43,8 +56,9 @@ def parse_sender(sender: str) -> Address:
     try:
         _, header = policy.default.header_store_parse("From", sender)
         [address] = header.addresses
-        if address.username.isascii() and all(map(_is_harmless, header.defects)):
-            return Address(address.display_name, address.username, punycode(address.domain))
+        domain = to_ascii_domain(address.domain)
+        if f"{address.username}{domain}".isascii() and all(map(_is_harmless, header.defects)):
+            return Address(address.display_name, address.username, domain)
     except ValueError, IndexError, AttributeError, TypeError:  # the parser has no error of its own
         pass
     raise ValueError(f'Invalid address "{sender}"')

@@ -14,6 +14,8 @@ from django.core.mail import EmailMessage, mailers
 from django.core.mail.backends import console, smtp
 
 from common import tls
+from common.addresses import is_loopback
+from common.email_domains import to_ascii_domain, with_ascii_domain
 from common.mail_checks import parse_sender
 
 
@@ -79,6 +81,7 @@ class EmailBackend(smtp.EmailBackend):
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         for message in email_messages:
             message.from_email = str(parse_sender(message.from_email))
+            message.to = list(map(with_ascii_domain, message.to))
             message.extra_headers.setdefault("Message-ID", make_msgid(domain=_smtp_hostname()))
             # RFC 3834: no out-of-office replies
             message.extra_headers.setdefault("Auto-Submitted", "auto-generated")
@@ -96,20 +99,21 @@ class EmailBackend(smtp.EmailBackend):
         """Upgrades the connection with STARTTLS, if the server offers it or the settings ask.
 
         With `smtp://`, a failed STARTTLS falls back to plain text, as is usual between mail
-        servers.
+        servers. It does not if a password would then leave this machine unencrypted.
         """
         assert self.connection
         self.why_unencrypted = ""
         if self.use_ssl:
             return
-        if not (self.use_tls or self.connection.has_extn("starttls")):
+        is_required = self.use_tls or (self.password and not is_loopback(f"[{self.host}]"))
+        if not (is_required or self.connection.has_extn("starttls")):
             self.why_unencrypted = "the server offers no STARTTLS"
             return
         try:
             self.connection.starttls(context=self.ssl_context)
             self.connection.ehlo_or_helo_if_needed()
         except OSError as error:
-            if self.use_tls:
+            if is_required:
                 raise
             self.why_unencrypted = f"STARTTLS failed ({getattr(error, 'verify_message', error)})"
             self._disconnect()
@@ -138,4 +142,4 @@ def _smtp_hostname() -> str:
     try:
         return f"[{'IPv6:' if ip_address(host).version == 6 else ''}{host}]"
     except ValueError:
-        return host.encode("idna").decode()
+        return to_ascii_domain(host)

@@ -6,6 +6,7 @@ from django.core.management.base import CommandError
 from django.db import DatabaseError, connection
 
 from common.errors import one_line
+from common.mail_checks import advise_on_login
 from common.smtp import find_smtp_backend
 from upkeep.container_advice import advise_on_mail_host
 from upkeep.variable_sources import describe
@@ -65,9 +66,8 @@ def check_mail_server() -> None:
         with backend:
             pass
     except OSError as error:
-        remedy = advise_on_mail_host(
-            backend.host, error, otherwise="correct the URL or the password"
-        )
+        remedy = advise_on_login(error, otherwise="correct the URL or the password")
+        remedy = advise_on_mail_host(backend.host, error, otherwise=remedy)
         raise CommandError(
             f"EMAIL_URL: can't log in to the mail server ({one_line(error)}); "
             f"{remedy}, or pass --email-url none to set up mail later"

@@ -19,7 +19,7 @@ from accounts.mail import delivery, dropped, lateness, quotas, texts
 from accounts.models import DroppedMails, QueuedMail
 from common.addresses import is_loopback
 from common.errors import one_line
-from common.mail_checks import check_login, check_sender
+from common.mail_checks import advise_on_login, check_login, check_sender
 from common.smtp import EmailBackend, find_smtp_backend, is_mail_printed
 from upkeep import variable_sources
 from upkeep.container_advice import advise_on_mail_host
@@ -69,7 +69,7 @@ def _check_server(backend: EmailBackend, sender: str) -> Iterator[Finding]:
         refusal = _offer_mail(backend, sender)
     except smtplib.SMTPAuthenticationError as error:
         response = delivery.format_smtp_response(error.smtp_code, error.smtp_error, sender)
-        remedy = "correct the user and password in EMAIL_URL"
+        remedy = advise_on_login(error, otherwise="correct the user and password in EMAIL_URL")
         yield Finding("mail", f"{server} refuses the log-in: {response}", remedy)
         return
     except OSError as error:
@@ -87,9 +87,8 @@ def _check_server(backend: EmailBackend, sender: str) -> Iterator[Finding]:
     elif refusal:
         remedy = "add a user and password to EMAIL_URL, or choose an EMAIL_FROM that it allows"
         yield Finding("mail", f"{server} refuses this site's mail: {refusal}", remedy)
-    elif backend.why_unencrypted and (backend.password or not is_loopback(server)):
-        exposed_data = "the password and the mails" if backend.password else "the mails"
-        text = f"{server} gets {exposed_data} unencrypted, because {backend.why_unencrypted}"
+    elif backend.why_unencrypted and not is_loopback(server):
+        text = f"{server} gets the mails unencrypted, because {backend.why_unencrypted}"
         remedy = "use smtp+tls:// or smtps:// in EMAIL_URL, with TLS_CA_FILE if it needs one"
         yield Finding("mail", text, remedy, is_warning=True)
     else:

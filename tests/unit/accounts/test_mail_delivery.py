@@ -27,6 +27,7 @@ from upkeep.doctor.mail import check_mail
 pytestmark = pytest.mark.django_db
 
 RELAY_DENIED = "554 5.7.1 <dora@example.org>: Relay access denied"
+UNKNOWN_HOST = "127.1"  # it reaches the tests' server, but the site does not take it for loopback
 
 
 @pytest.fixture
@@ -258,9 +259,10 @@ def test_smtps_trusts_the_configured_authority(
 
 
 @pytest.mark.parametrize("reason", ["STARTTLS failed", "offers no STARTTLS"])
-def test_without_usable_tls_the_mail_goes_out_and_doctor_warns(
-    server: MailServer, authority: Authority, reason: str
+def test_without_usable_tls_a_mail_that_needs_no_password_goes_out_and_doctor_warns(
+    server: MailServer, authority: Authority, settings: Settings, reason: str
 ) -> None:
+    set_options(settings, host=UNKNOWN_HOST, username="", password="")
     if reason == "offers no STARTTLS":
         server.certificate = None
     queue()
@@ -270,6 +272,24 @@ def test_without_usable_tls_the_mail_goes_out_and_doctor_warns(
     assert len(server.mails) == 1
     assert find_advice().is_warning
     assert reason in find_advice().text
+
+
+@pytest.mark.parametrize("offers_tls", [True, False])
+def test_only_loopback_gets_a_password_without_verified_tls(
+    server: MailServer, authority: Authority, settings: Settings, offers_tls: bool
+) -> None:
+    server.certificate = server.certificate if offers_tls else None
+    set_options(settings, host=UNKNOWN_HOST)
+    queue()
+
+    with pytest.raises(Unavailable):
+        services.send_mails()
+    assert find_advice().is_problem
+    assert server.logins == []
+
+    set_options(settings, host="127.0.0.1")
+    send_now()
+    assert server.logins == [("leaves", False)]
 
 
 def test_required_tls_never_falls_back(
@@ -291,6 +311,21 @@ def test_doctor_finds_a_wrong_password(server: MailServer, authority: Authority)
     assert find_advice().is_problem
     assert "refuses the log-in: 535 5.7.8 wrong password" in find_advice().text
     assert server.mails == []
+
+
+@pytest.mark.parametrize(
+    "response",
+    [
+        "550 5.7.30 Basic authentication is not supported for Client Submission.",
+        "535 5.7.139 Authentication unsuccessful, SmtpClientAuthentication is disabled",
+    ],
+)
+def test_doctor_knows_that_microsoft_may_accept_no_password(
+    server: MailServer, authority: Authority, response: str
+) -> None:
+    server.responses["AUTH"] = response
+
+    assert "allow password log-in" in find_advice().remedy
 
 
 def test_doctor_finds_a_closed_port(server: MailServer, settings: Settings) -> None:

@@ -61,6 +61,7 @@ def test_a_subject_with_a_line_break_is_not_sent(smtp: MailServer, subject: str)
         ("Tea Inc. <tea@example.com>", "Tea Inc.", "tea@example.com"),
         ('"Tea, Inc" <tea@example.com>', "Tea, Inc", "tea@example.com"),
         ("Köln e.V. <tea@müller.de>", "Köln e.V.", "tea@xn--mller-kva.de"),
+        ("tea@straße.de", "", "tea@xn--strae-oqa.de"),
         ("webmaster", "", "webmaster"),
     ],
 )
@@ -76,10 +77,18 @@ def test_the_sender_arrives_in_ascii(
     assert smtp.raw_mails[0].isascii()
 
 
-def test_an_international_domain_arrives_in_ascii(smtp: MailServer) -> None:
-    send(email="juergen@müller.de")
+@pytest.mark.parametrize(
+    ("domain", "encoded"), [("müller.de", "xn--mller-kva.de"), ("straße.de", "xn--strae-oqa.de")]
+)
+def test_an_international_domain_arrives_in_ascii(
+    smtp: MailServer, settings: Settings, domain: str, encoded: str
+) -> None:
+    settings.SITE_URL = f"https://{domain}"
 
-    assert b"\r\nTo: juergen@xn--mller-kva.de\r\n" in smtp.raw_mails[0]
+    send(email=f"juergen@{domain}")
+
+    assert f"\r\nTo: juergen@{encoded}\r\n".encode() in smtp.raw_mails[0]
+    assert smtp.greetings == [encoded]
 
 
 def test_a_mail_to_a_mailbox_that_is_not_ascii_is_dropped(
