@@ -113,8 +113,9 @@ def is_on(value: str) -> bool:
 def find_members_only(questions: Questions) -> bool | None:
     """Returns the choice that the flag or the shell's variable makes, if any."""
     flag: bool | None = questions.options.get("members_only")
-    if not is_on(questions.environment.get("MEMBERS_ONLY", "")):
-        return flag
+    variable = questions.environment.get("MEMBERS_ONLY", "")
+    if not is_on(variable):
+        return False if flag is None and variable in Boolean.falsy else flag
     if flag is False:
         raise ImproperlyConfigured("MEMBERS_ONLY: contradicts --no-members-only; unset it")
     return True
@@ -162,14 +163,12 @@ def _is_script(questions: Questions) -> bool:
 
 
 def _ask_members_only(questions: Questions) -> bool:
-    """Suggests members only at a terminal, so that existing scripts still get a public site."""
     if (choice := find_members_only(questions)) is not None:
         return choice
     if _is_script(questions):
-        return False
+        return True
     question = "Who may read the site? Type members or everyone"
-    default = "members" if questions.has_terminal else "everyone"
-    return questions.ask("readers", question, _check_readers, default) == "members"
+    return questions.ask("readers", question, _check_readers, "members") == "members"
 
 
 def _check_readers(name: str, value: str) -> str:

@@ -45,6 +45,8 @@ def test_a_new_site_is_closed_and_has_only_the_secrets_that_it_needs() -> None:
         "SINGLE_PROCESS": "on",
         "ALLOWED_HOSTS": "example.com",
         "SITE_NAME": "example.com",
+        "MEMBERS_ONLY": "on",
+        "SESSION_DAYS": "90",
         "REGISTRATION": "closed",
         "LINK_PREVIEWS": "on",
         "EMAIL_URL": f"smtp+tls://dora%40example.com:{encoded}@mail.example.com",
@@ -55,7 +57,9 @@ def test_a_new_site_is_closed_and_has_only_the_secrets_that_it_needs() -> None:
     }
 
 
-def test_a_script_asks_for_a_members_only_site_by_the_flag_or_the_variable() -> None:
+def test_a_script_chooses_the_readers_by_the_flag_or_the_variable() -> None:
+    assert "MEMBERS_ONLY" not in variables.ask(given(members_only=False))
+    assert "MEMBERS_ONLY" not in variables.ask(given(MEMBERS_ONLY="off"))
     assert variables.ask(given(members_only=True))["MEMBERS_ONLY"] == "on"
     assert variables.ask(given(MEMBERS_ONLY="true"))["MEMBERS_ONLY"] == "on"
 
@@ -95,10 +99,12 @@ def test_a_script_names_the_languages_by_the_flag_or_the_variable() -> None:
         variables.ask(given(languages="de,xx"))
 
 
-def test_a_script_with_all_flags_is_not_asked_at_a_terminal() -> None:
+def test_a_script_with_all_flags_is_not_asked_at_a_terminal_and_gets_members_only() -> None:
     questions = replace(given(site_name="Club", email_url="none"), has_terminal=True)
 
-    assert {"MEMBERS_ONLY", "FEDERATION"}.isdisjoint(variables.ask(questions))
+    chosen = variables.ask(questions)
+
+    assert (chosen["MEMBERS_ONLY"], chosen.get("FEDERATION")) == ("on", None)
 
 
 @pytest.mark.parametrize(
@@ -147,8 +153,11 @@ def test_a_second_run_does_not_pretend_to_turn_federation_on() -> None:
 
 
 def test_a_second_run_does_not_pretend_to_close_a_public_site() -> None:
+    written = variables.ask(given(members_only=False))
+
+    existing.check_env_file(Path(".env"), written, given())
     with pytest.raises(CommandError, match="--members-only: differs"):
-        existing.check_env_file(Path(".env"), variables.ask(given()), given(members_only=True))
+        existing.check_env_file(Path(".env"), written, given(members_only=True))
 
 
 def test_a_site_can_begin_without_mail() -> None:

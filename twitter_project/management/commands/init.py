@@ -53,7 +53,7 @@ class Command(BaseCommand):
         parser.add_argument(
             "--members-only",
             action=argparse.BooleanOptionalAction,
-            help="let only members read the site (asked at a terminal, otherwise off)",
+            help="let only members read the site (the default, unless the site federates)",
         )
         parser.add_argument(
             "--federation",
