@@ -67,8 +67,6 @@ services:
         python manage.py collectstatic --no-input --verbosity 0 &&
         exec python manage.py serve --host 0.0.0.0 --port 8000 --migrate --threads 8
     stop_grace_period: 30s # longer than the site waits for its unfinished requests
-    # Pushes and link previews that hang can take most of the default 1,024 open files.
-    ulimits: { nofile: 16384 }
     healthcheck:
       test:
         - CMD
