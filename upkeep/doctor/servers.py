@@ -15,7 +15,8 @@ from upkeep.doctor.remedies import fit_to_processes
 from upkeep.doctor.site_url import Unreachable, request
 from upkeep.program import PROGRAM
 
-ELASTICSEARCH_VERSIONS = ((8, 11), (9, 0))
+# A server accepts the client of the major version before its own, and ours has version 8.
+ELASTICSEARCH_VERSIONS = ((8, 11), (10, 0))
 
 
 def check_elasticsearch() -> Iterator[Finding]:
@@ -31,7 +32,7 @@ def check_elasticsearch() -> Iterator[Finding]:
         **settings.ELASTICSEARCH_TLS,
     ) as client:
         lowest, below = ELASTICSEARCH_VERSIONS
-        for node in client.nodes.info(metric="_none")["nodes"].values():
+        for node in client.nodes.info(node_id="_all", metric="_none")["nodes"].values():
             version = node["version"]
             yield check_version("elasticsearch", "Elasticsearch", version, lowest, below=below)
         if probes.is_index_red(client):

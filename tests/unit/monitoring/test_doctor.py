@@ -194,7 +194,8 @@ def test_without_a_signing_key_the_verifying_key_is_checked(settings: Settings) 
 
 
 @pytest.mark.parametrize(
-    ("version", "is_problem"), [("8.10.4", True), ("8.11.0", False), ("9.0.0", True)]
+    ("version", "is_problem"),
+    [("8.10.4", True), ("8.11.0", False), ("9.3.0", False), ("10.0.0", True)],
 )
 def test_an_unsupported_version(version: str, is_problem: bool) -> None:
     lowest, below = ELASTICSEARCH_VERSIONS
@@ -266,6 +267,14 @@ def test_an_alarm_of_rabbitmq(empty_queues: None, settings: Settings) -> None:
         assert problems(findings)  # it checks the queues nevertheless
     assert problem.text == "RabbitMQ takes no messages: low on memory"
     assert "rabbitmqctl status" in problem.remedy
+
+
+@pytest.mark.real
+def test_the_version_of_elasticsearch_is_printed() -> None:
+    finding = next(check_elasticsearch())
+
+    assert finding.text.startswith("Elasticsearch 8.")
+    assert not finding.is_problem
 
 
 @pytest.mark.real
