@@ -4,7 +4,7 @@ import json
 import re
 import socket
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, ExitStack, closing
+from contextlib import AbstractContextManager, ExitStack, closing, contextmanager
 from http.server import ThreadingHTTPServer
 from pathlib import Path
 from threading import Event, Thread
@@ -28,6 +28,7 @@ pytestmark = pytest.mark.slow
 
 Proxy = Callable[[Path, int], AbstractContextManager[int]]
 BROWSER = {"Accept": "text/html,application/xhtml+xml,*/*;q=0.8"}
+BROKEN_FILE = "/media/files/private.jpg"  # the server of `run_echo` breaks off its response
 LONG = pytest.mark.long
 
 
@@ -64,8 +65,8 @@ def send(stack: ExitStack, address: str, request: bytes) -> None:
     stack.enter_context(client).sendall(request)
 
 
-@pytest.fixture
-def echo(proxy: Proxy, tmp_path: Path) -> Iterator[tuple[str, Event]]:
+@contextmanager
+def run_echo(proxy: Proxy, folder: Path) -> Iterator[tuple[str, Event]]:
     """The proxy before a server that echoes headers. The event is set when a POST reaches it."""
     has_post = Event()
 
@@ -73,13 +74,26 @@ def echo(proxy: Proxy, tmp_path: Path) -> Iterator[tuple[str, Event]]:
         def do_POST(self) -> None:
             has_post.set()
 
+        def do_GET(self) -> None:
+            if self.path.startswith(BROKEN_FILE):
+                self.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: 900\r\n\r\nthe start")
+                self.close_connection = True
+            else:
+                super().do_GET()
+
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as behind:
         Thread(target=behind.serve_forever, args=[0.01]).start()
         try:
-            with proxy(tmp_path, behind.server_port) as port:
+            with proxy(folder, behind.server_port) as port:
                 yield f"http://127.0.0.1:{port}", has_post
         finally:
             behind.shutdown()
+
+
+@pytest.fixture
+def echo(proxy: Proxy, tmp_path: Path) -> Iterator[tuple[str, Event]]:
+    with run_echo(proxy, tmp_path) as running:
+        yield running
 
 
 def test_a_client_cannot_choose_its_address(echo: tuple[str, Event]) -> None:
@@ -117,6 +131,19 @@ def test_browsers_get_a_page_and_programs_json_during_a_restart(
     assert "<h1>Back soon</h1>" in page.text
     assert call.headers["Content-Type"] == "application/json"
     assert call.json()["error"]["code"] == "unavailable"
+
+
+def test_a_broken_download_leaves_neither_its_url_nor_its_visitor_in_the_log(
+    proxy: Proxy, tmp_path: Path, capfd: pytest.CaptureFixture[str]
+) -> None:
+    visitor = "127.0.0.77"
+    transport = httpx.HTTPTransport(local_address=visitor)
+    with run_echo(proxy, tmp_path) as (address, _), httpx.Client(transport=transport) as client:
+        with pytest.raises(httpx.TransportError):
+            client.get(f"{address}{BROKEN_FILE}?access_token=hush")
+        client.get(address)  # the proxy has now logged the first request
+
+    assert not re.findall(f"{BROKEN_FILE}|hush|{visitor}", capfd.readouterr().err)
 
 
 @pytest.mark.parametrize("kind", STALLED_REQUESTS)
