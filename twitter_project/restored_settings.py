@@ -12,7 +12,7 @@ from django.core.management.base import CommandError
 
 from twitter_project import command_line, env_file, folders
 from twitter_project.installing.variables import DEFAULT_URLS
-from upkeep import variable_sources
+from upkeep import paths, variable_sources
 from upkeep.backups.manifest import ENV, Manifest
 from upkeep.program import COMPOSE_VARIABLES, IS_COMPOSE
 
@@ -64,7 +64,7 @@ def set_up(backup: Path, manifest: Manifest) -> EnvChoice:
 
 def _choose(backup_file: Path, manifest: Manifest) -> EnvChoice:
     file = env_file.path()
-    if not backup_file.exists() or os.environ.get("ENV_FILE") == "":
+    if not paths.exists(backup_file) or os.environ.get("ENV_FILE") == "":
         return EnvChoice(file=file, new_text=None, differences=[])
     stored_variables = env_file.read(backup_file)
     backup_variables = _drop_container_values(stored_variables)

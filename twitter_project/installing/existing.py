@@ -21,6 +21,7 @@ from twitter_project.installing.variables import (
     find_members_only,
     is_on,
 )
+from upkeep import paths
 from upkeep.container_advice import advise_on_owner
 from upkeep.program import COMPOSE_VARIABLES, IS_COMPOSE
 from upkeep.variable_sources import format_host_path
@@ -103,7 +104,7 @@ def check_no_data(data: Path, media: Path) -> None:
     `.env` creates them.
     """
     has_media = any(names for _, _, names in os.walk(media))
-    if has_media or (data / "search.sqlite3").exists() or _has_accounts(data / "db.sqlite3"):
+    if has_media or paths.exists(data / "search.sqlite3") or _has_accounts(data / "db.sqlite3"):
         raise CommandError(
             f"{media if has_media else data} holds data of the demo or of another site; "
             "move that folder away, or put that site's .env back"
@@ -111,7 +112,7 @@ def check_no_data(data: Path, media: Path) -> None:
 
 
 def _has_accounts(database: Path) -> bool:
-    if not database.exists():
+    if not paths.exists(database):
         return False
     try:
         with closing(sqlite3.connect(database)) as connection:

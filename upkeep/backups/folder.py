@@ -10,6 +10,7 @@ from pathlib import Path
 
 from django.core.management.base import CommandError
 
+from upkeep import paths
 from upkeep.backups.copying import sync_folder
 from upkeep.backups.manifest import CHECKSUMS, MANIFEST, Damaged, Identity, Manifest
 
@@ -22,7 +23,7 @@ _NAME_PATTERN = re.compile(r"\d{4}-\d\d-\d\dT\d{6}Z", re.ASCII)
 
 def list_backups(folder: Path) -> list[Path]:
     """Returns all backups, oldest first, including damaged backups."""
-    return sorted(path for path in folder.iterdir() if _find_time(path) and path.is_dir())
+    return sorted(path for path in folder.iterdir() if _find_time(path) and paths.is_dir(path))
 
 
 def read_manifests(folder: Path) -> dict[Path, Manifest]:
@@ -35,19 +36,19 @@ def read_manifests(folder: Path) -> dict[Path, Manifest]:
 
 
 def is_backup(folder: Path) -> bool:
-    return (folder / "databases").is_dir() and any(
-        (folder / name).exists() for name in (MANIFEST, CHECKSUMS)
+    return paths.is_dir(folder / "databases") and any(
+        paths.exists(folder / name) for name in (MANIFEST, CHECKSUMS)
     )
 
 
 def choose(folder: Path, name: str | None) -> Path:
     """Returns the named backup, or else the newest. `folder` may be a backup itself."""
-    if not folder.is_dir():
+    if not paths.is_dir(folder):
         raise CommandError(f"{folder} is not a folder: name the one that `backup` was given")
     if name is None and is_backup(folder):
         return folder
     backups = {backup.name: backup for backup in list_backups(folder)}
-    if not backups and (folder / UNFINISHED_NAME).exists():
+    if not backups and paths.exists(folder / UNFINISHED_NAME):
         raise Damaged(folder / UNFINISHED_NAME, "was never finished, and there is no other backup")
     if not backups:
         raise CommandError(f"{folder} holds no backup: name the folder that `backup` was given")
@@ -85,7 +86,7 @@ def lock_for_writing(folder: Path) -> Iterator[None]:
 def lock_for_reading(folder: Path) -> Iterator[None]:
     """Keeps a backup from being pruned. Writes nothing, because the disk may be read-only."""
     lock = (folder.parent if is_backup(folder) else folder) / _LOCK_NAME
-    if not lock.exists():
+    if not paths.exists(lock):
         yield
         return
     with lock.open() as file:

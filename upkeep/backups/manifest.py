@@ -19,6 +19,7 @@ from typing import NamedTuple, Self
 from django.core.management.base import CommandError
 
 from common.storage.checksums import hash_file
+from upkeep import paths
 
 FORMAT = 1
 MANIFEST = "manifest.json"
@@ -122,7 +123,7 @@ def is_safe(name: str) -> bool:
 
 def iter_entries(backup: Path) -> Iterator[Entry]:
     file = backup / CHECKSUMS
-    if not file.is_file():
+    if not paths.is_file(file):
         raise Damaged(file, "is missing")
     with file.open(encoding="utf-8", errors="replace", newline="\n") as stream:
         for number, line in enumerate(iter(lambda: stream.readline(_MAX_LINE_LENGTH), ""), 1):
@@ -142,12 +143,12 @@ def verify(backup: Path, manifest: Manifest, report_progress: Callable[[int], ob
     required_names |= {
         database_file_name(alias, database.vendor) for alias, database in manifest.databases.items()
     }
-    if (backup / ENV).exists():
+    if paths.exists(backup / ENV):
         required_names.add(ENV)
     count = 0
     for entry in iter_entries(backup):
         file = backup / entry.name
-        if not file.is_file():
+        if not paths.is_file(file):
             raise Damaged(file, "is missing")
         if file.resolve() != file:
             raise Damaged(file, "is behind a symbolic link")

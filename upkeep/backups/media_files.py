@@ -21,6 +21,7 @@ from common.storage.checksums import hash_file
 from media.files import FOLDER as FILES
 from media.models import State
 from messaging.pairing.storage import KEY as SITE_ID
+from upkeep import paths
 from upkeep.backups.databases import Database, Snapshot
 from upkeep.backups.manifest import MEDIA, Damaged, is_safe, iter_entries
 from upkeep.backups.reporting import ProgressCallback, Report
@@ -55,7 +56,7 @@ def iter_keys(root: Path, folder: str) -> Iterator[str]:
 def require_files(snapshot: Snapshot) -> None:
     """Raises if rows refer to files, but the media folder has neither files nor a site id."""
     root = Path(settings.MEDIA_ROOT)
-    if not ((root / SITE_ID).exists() or any(iter_keys(root, FILES))) and any(
+    if not (paths.exists(root / SITE_ID) or any(iter_keys(root, FILES))) and any(
         _iter_required_files(snapshot)
     ):
         raise CommandError(

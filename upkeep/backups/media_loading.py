@@ -12,6 +12,7 @@ from common.storage.checksums import hash_file
 from common.storage.uploads import FOLDER as UPLOADS
 from common.storage.uploads import storage_access
 from media import files
+from upkeep import paths
 from upkeep.backups import copying
 from upkeep.backups.databases import Commit
 from upkeep.backups.manifest import MEDIA, Damaged, Entry, iter_entries
@@ -41,9 +42,9 @@ def load(backup: Path, report_progress: ProgressCallback, *, lacks_files: bool) 
 
     def commit(find_old_folder: Callable[[Path], Path]) -> None:
         for name in _FOLDERS:
-            if (root / name).exists():
+            if paths.exists(root / name):
                 (root / name).rename(find_old_folder(root) / name)
-            if (staging / name).exists():
+            if paths.exists(staging / name):
                 (staging / name).rename(root / name)
         copying.sync_folder(root)
 
@@ -73,7 +74,7 @@ def _keep_own_files(root: Path, staging: Path) -> None:
     for folder in (files.FOLDER, UPLOADS):
         for key in iter_keys(root, folder):
             site_file, target = root / key, staging / key
-            if not target.exists() or target.stat().st_size < site_file.stat().st_size:
+            if not paths.exists(target) or target.stat().st_size < site_file.stat().st_size:
                 target.unlink(missing_ok=True)
                 digest = hash_file(site_file)
                 if not copying.link_if_equal(site_file, target, digest):

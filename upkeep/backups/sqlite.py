@@ -8,6 +8,7 @@ from typing import Any
 
 from django.core.management.base import CommandError
 
+from upkeep import paths
 from upkeep.backups import copying
 from upkeep.backups.databases import FEDERATION_TABLE, PAUSE_SQL, Commit, Row, Unreadable
 from upkeep.backups.reporting import ProgressCallback
@@ -65,7 +66,7 @@ class Sqlite:
 
     @contextmanager
     def snapshot(self) -> Iterator[SqliteSnapshot]:
-        exists = self._file.exists()
+        exists = paths.exists(self._file)
         connection = connect(self._file, "mode=rw") if exists else sqlite3.connect(":memory:")
         with closing(connection):
             try:
@@ -89,7 +90,7 @@ class Sqlite:
 
     def is_open(self) -> bool:
         """Returns whether the database is in use. In WAL mode, it detects idle connections too."""
-        if not self._file.exists():
+        if not paths.exists(self._file):
             return False
         with closing(connect(self._file, "mode=rw", timeout=0)) as connection:
             try:
@@ -122,7 +123,7 @@ class Sqlite:
     def move_away(self, find_old_folder: Callable[[Path], Path]) -> None:
         for suffix in _SUFFIXES:
             file = Path(f"{self._file}{suffix}")
-            if file.exists():
+            if paths.exists(file):
                 file.rename(find_old_folder(file.parent) / file.name)
 
 

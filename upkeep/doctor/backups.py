@@ -10,6 +10,7 @@ from django.conf import settings
 from django.utils import timezone
 from django.utils.timesince import timesince
 
+from upkeep import paths
 from upkeep.backups import receipt
 from upkeep.backups.creating import ForeignFolder, read_history
 from upkeep.backups.manifest import Manifest
@@ -27,7 +28,7 @@ def check_backups() -> Iterator[Finding]:
     if folder is None:
         return
     try:
-        newest = read_history(folder).newest if folder.exists() else None
+        newest = read_history(folder).newest if paths.exists(folder) else None
     except OSError as error:
         path = Path(error.filename or folder)  # it may be in the data folder
         text = f"can't read {path}: {error.strerror}"
