@@ -1,5 +1,6 @@
 """Backups of PostgreSQL, and the move to it from SQLite."""
 
+import re
 import subprocess
 import tempfile
 from contextlib import ExitStack, closing
@@ -11,6 +12,7 @@ import pytest
 import redis
 from django.conf import settings
 
+from common.storage.checksums import hash_file
 from deploy.local import ports
 from deploy.local.conditions import wait_until
 from deploy.stack import pgbouncer
@@ -78,6 +80,28 @@ def test_a_restore_that_is_refused_or_fails_keeps_the_old_data(
 
     assert ("later",) in installation.query(NAMES)
     assert list_backups(installation.data / "replaced") == []
+
+
+@pytest.mark.parametrize("has_new_format", [True, False])
+def test_a_dump_of_a_newer_postgresql_is_refused_only_if_it_is_unreadable(
+    has_new_format: bool, installation: Installation, tmp_path: Path
+) -> None:
+    folder = tmp_path / "backups"
+    installation.succeed("backup", folder)
+    [file] = folder.glob("*/databases/default.dump")
+    old_dump, old_digest = file.read_bytes(), hash_file(file)
+    dump = bytearray(re.sub(rb"(?<=\0\0\0)\d\d(?=\.\d)", b"99", old_dump, count=2))
+    if has_new_format:
+        dump[len(b"PGDMP") + 1] = 99  # the minor version of the format
+    file.write_bytes(dump)
+    sums = file.parents[1] / "SHA256SUMS"
+    sums.write_text(sums.read_text().replace(old_digest, hash_file(file)))
+
+    result = installation.run("restore", folder, "--replace")
+
+    assert result.returncode == has_new_format
+    assert ("(postgresql-client-99 on Debian)" in result.stderr) is has_new_format
+    assert ("Copying the media files" in result.stdout) is not has_new_format
 
 
 def test_pgbouncer_is_refused(tmp_path: Path) -> None:

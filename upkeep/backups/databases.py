@@ -57,7 +57,7 @@ class Database(Protocol):
     def check_backup(self, *, allow_proxy: bool) -> None:
         """Raises `CommandError` if `Snapshot.dump` can't work."""
 
-    def check_restore(self, vendor: str, *, allow_proxy: bool) -> None:
+    def check_restore(self, vendor: str, file: Path, *, allow_proxy: bool) -> None:
         """Raises `CommandError` if the database is in use, or can't load a `vendor` backup."""
 
     def load(self, file: Path, report_progress: ProgressCallback) -> AbstractContextManager[Commit]:

@@ -125,11 +125,13 @@ class Postgresql:
             self._require_direct(snapshot, allow_proxy)
             programs.require("pg_dump", snapshot.version)
 
-    def check_restore(self, vendor: str, *, allow_proxy: bool) -> None:
+    def check_restore(self, vendor: str, file: Path, *, allow_proxy: bool) -> None:
         with self.snapshot() as snapshot:
             self._require_direct(snapshot, allow_proxy)
-            for name in ("pg_restore", "psql") if vendor == self.vendor else ():
-                programs.require(name, snapshot.version)
+            if vendor == self.vendor:
+                programs.require("pg_restore", snapshot.version)
+                programs.require("psql", snapshot.version)
+                programs.require_readable(file)
             with snapshot.connection.cursor() as cursor:
                 refuse_other_sessions(cursor, self.display_name)
 

@@ -7,32 +7,61 @@ import subprocess
 import tempfile
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
+from pathlib import Path
 from typing import IO, cast
 
 from django.core.management.base import CommandError
 
 from common.errors import one_line
+from upkeep.program import IS_COMPOSE
 
 _MAX_ERROR_BYTES = 600
+# A dump's header ends with the versions of the server and of pg_dump. Each follows its length.
+_HEADER_VERSION_PATTERN = re.compile(rb"\0\0\0(\d\d)(?:\.\d|beta|rc|devel)")
+_MAX_HEADER_BYTES = 512
 
 
 def require(name: str, server_version: int) -> None:
     """Raises unless the program is installed and has at least the server's major version.
 
-    An older program refuses a newer server and its dumps.
+    An older program refuses a newer server.
     """
-    remedy = f"install PostgreSQL's client programs (postgresql-client-{server_version} on Debian)"
-    path = shutil.which(name)
-    if path is None:
-        raise CommandError(f"{name} is not on PATH: {remedy}")
-    result = subprocess.run(  # noqa: S603 no untrusted input
-        [path, "--version"], capture_output=True, text=True, check=False
-    )
-    match = re.search(r"\(PostgreSQL\) (\d+)", result.stdout)
-    if match and int(match[1]) < server_version:
+    if shutil.which(name) is None:
+        raise CommandError(f"{name} is not on PATH: {_advise(server_version)}")
+    if (version := _find_version(name)) and version < server_version:
         raise CommandError(
-            f"{name} has version {match[1]}, but the server has {server_version}: {remedy}"
+            f"{name} has version {version}, but the server has {server_version}: "
+            f"{_advise(server_version)}"
         )
+
+
+def require_readable(dump: Path) -> None:
+    """Raises if `pg_restore` is too old for the dump. Not every version changes the format."""
+    with dump.open("rb") as stream:
+        versions = _HEADER_VERSION_PATTERN.findall(stream.read(_MAX_HEADER_BYTES))
+    dump_version, version = max(map(int, versions[:2]), default=0), _find_version("pg_restore")
+    if version and version < dump_version and _run("pg_restore", "--list", str(dump)).returncode:
+        raise CommandError(
+            f"pg_restore has version {version}, and can't read this backup from version "
+            f"{dump_version}: {_advise(dump_version)}; nothing was changed"
+        )
+
+
+def _advise(version: int) -> str:
+    if IS_COMPOSE:
+        return (
+            f"the image does not support PostgreSQL {version}; upgrade, or install without Docker"
+        )
+    return f"install PostgreSQL's client programs (postgresql-client-{version} on Debian)"
+
+
+def _find_version(name: str) -> int | None:
+    match = re.search(rb"\(PostgreSQL\) (\d+)", _run(name, "--version").stdout)
+    return int(match[1]) if match else None
+
+
+def _run(*command: str) -> subprocess.CompletedProcess[bytes]:
+    return subprocess.run(command, capture_output=True, check=False)  # noqa: S603 no untrusted input
 
 
 class RunningProgram:

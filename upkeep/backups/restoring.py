@@ -58,7 +58,7 @@ class _Marker:
 def restore(request: Request, report: Report) -> None:
     databases = list_databases()
     with data_lock.lock_exclusive():
-        targets.check(databases, request.manifest, allow_proxy=request.allow_proxy)
+        targets.check(databases, request.backup, request.manifest, allow_proxy=request.allow_proxy)
         existing = targets.find_existing(databases, request.manifest)
         marker = _find_marker(databases) or _prepare(request, databases, existing, report)
         with ExitStack() as stack:

@@ -79,7 +79,7 @@ class Sqlite:
     def check_backup(self, *, allow_proxy: bool) -> None:
         pass
 
-    def check_restore(self, vendor: str, *, allow_proxy: bool) -> None:
+    def check_restore(self, vendor: str, file: Path, *, allow_proxy: bool) -> None:
         if vendor != self.vendor:
             raise CommandError(
                 f"a backup of PostgreSQL can't be restored into {self.display_name}: "

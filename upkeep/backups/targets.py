@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from pathlib import Path
 
 from django.conf import settings
 from django.core.management.base import CommandError
@@ -14,7 +15,7 @@ from search.index import index
 from search.indexing import pairing as index_pairing
 from upkeep.backups import emptying, media_loading
 from upkeep.backups.databases import Database, Snapshot, Unreadable, count_accounts, read_identity
-from upkeep.backups.manifest import Identity, Manifest
+from upkeep.backups.manifest import Identity, Manifest, database_file_name
 from upkeep.backups.reporting import describe_count
 from upkeep.backups.sqlite import Sqlite
 from upkeep.variable_sources import format_cause
@@ -44,7 +45,9 @@ class ExistingData:
     identity: Identity | None = None  # None if the accounts service's database is damaged
 
 
-def check(databases: Mapping[str, Database], manifest: Manifest, *, allow_proxy: bool) -> None:
+def check(
+    databases: Mapping[str, Database], backup: Path, manifest: Manifest, *, allow_proxy: bool
+) -> None:
     """Raises `CommandError` if the backup does not fit, the site runs, or a server is down."""
     applied_migrations = {
         name
@@ -58,8 +61,10 @@ def check(databases: Mapping[str, Database], manifest: Manifest, *, allow_proxy:
         )
     _check_layout(databases, manifest)
     for alias, database in databases.items():
-        backup_database = manifest.databases[find_source(alias, manifest)]
-        database.check_restore(backup_database.vendor, allow_proxy=allow_proxy)
+        source = find_source(alias, manifest)
+        backup_database = manifest.databases[source]
+        file = backup / database_file_name(source, backup_database.vendor)
+        database.check_restore(backup_database.vendor, file, allow_proxy=allow_proxy)
         if backup_database.vendor == "postgresql":
             with database.snapshot() as snapshot:
                 if snapshot.schema != backup_database.schema:
