@@ -1,5 +1,6 @@
 """`make test` keeps its budget, and every test belongs to a command and to a part."""
 
+import json
 import os
 import re
 import shlex
@@ -140,6 +141,15 @@ def test_the_nightly_workflow_has_a_job_for_each_part() -> None:
     workflow = yaml.safe_load((ROOT / ".github/workflows/nightly.yml").read_text())
 
     assert workflow["jobs"]["part"]["strategy"]["matrix"]["part"] == list(PARTS)
+
+
+def test_the_nightly_workflow_has_the_node_of_the_clients() -> None:
+    workflow = yaml.safe_load((ROOT / ".github/workflows/nightly.yml").read_text())
+    options = [step.get("with", {}) for step in workflow["jobs"]["part"]["steps"]]
+    [version] = [option["node-version"] for option in options if "node-version" in option]
+
+    for file in ROOT.glob("deploy/services/clients/*/package.json"):
+        assert json.loads(file.read_text())["engines"]["node"] == f">={version}"
 
 
 @pytest.mark.parametrize(
