@@ -124,7 +124,7 @@ x-monitored: &monitored
 
 services:
   proxy:
-    image: haproxy:2.6-bookworm
+    image: haproxy:3.4
     restart: unless-stopped
     logging: *logging
     read_only: true
@@ -288,7 +288,8 @@ services:
       retries: 30
 
   rabbitmq:
-    image: rabbitmq:3-management-alpine
+    # An older volume must pass through each version: see docs/operations/upgrading.md.
+    image: rabbitmq:${RABBITMQ_VERSION:-4.4}-management-alpine
     hostname: rabbitmq # names the folder of the node's data
     restart: unless-stopped
     logging: *logging
@@ -303,7 +304,7 @@ services:
       retries: 20
 
   elasticsearch:
-    image: docker.elastic.co/elasticsearch/elasticsearch:8.11.0
+    image: docker.elastic.co/elasticsearch/elasticsearch:8.19.23
     restart: unless-stopped
     logging: *logging
     environment:

@@ -29,7 +29,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: proxy
-          image: haproxy:2.6-bookworm
+          image: haproxy:3.4
           command: [haproxy, -db, -f, /etc/microblog/haproxy.cfg, -f, /etc/microblog/kubernetes.cfg]
           env:
             - {name: FEDERATION, valueFrom: {configMapKeyRef: {name: microblog, key: FEDERATION, optional: true}}}
