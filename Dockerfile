@@ -1,6 +1,6 @@
 # One image for all processes; the command chooses one.
 # See docker-compose.yml and deploy/one-server/compose.yaml.
-FROM python:3.14-slim-bookworm AS build
+FROM python:3.14-slim-trixie AS build
 WORKDIR /app
 RUN python -m venv /venv
 COPY requirements/base.txt requirements/base.txt
@@ -35,9 +35,10 @@ RUN DJANGO_SETTINGS_MODULE=twitter_project.settings.prod DATA_DIR=/data SINGLE_P
     SECRET_KEY=none JWT_SIGNING_KEY=none JWT_VERIFYING_KEY=none \
     /venv/bin/python manage.py collectstatic --no-input --verbosity 0
 
-FROM python:3.14-slim-bookworm
+FROM python:3.14-slim-trixie
 # `backup` and `restore` need these programs, in at least the version of the PostgreSQL server.
-RUN apt-get update && apt-get install --yes --no-install-recommends postgresql-client-15 \
+# Debian 13 has version 17, which also reads the dumps of 18.
+RUN apt-get update && apt-get install --yes --no-install-recommends postgresql-client-17 \
     && rm -rf /var/lib/apt/lists/*
 # A new volume at /data/media or /data/site gets that folder's owner.
 RUN useradd --system --uid 10001 --no-create-home app && install -d -o app /data/media /data/site

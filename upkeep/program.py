@@ -35,7 +35,7 @@ class Commands:
 _COMPOSE_COMMANDS = Commands(
     manage="docker compose run --rm manage",
     start="docker compose up --wait",
-    stop="docker compose stop site",
+    stop="docker compose stop site backup",
     restart="docker compose restart site && docker compose up --wait",
     start_servers="docker compose up --wait",
     site_log="docker compose logs site",

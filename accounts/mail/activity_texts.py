@@ -1,4 +1,4 @@
-"""The texts of the mails about tweets, and about work for moderators."""
+"""The texts of the mails about tweets, and about work for moderators and administrators."""
 
 from django.utils.translation import gettext_lazy as _
 
@@ -45,6 +45,16 @@ ACTIVITY_TEXTS = {
             "If you turned it off or changed it after that backup, do so again: "
             "%(url)s/settings/auto-deletion"
         ),
+    ),
+    "old_backup": (
+        _("%(site)s has no recent backup"),
+        _("Hello @%(username)s,"),
+        _(
+            "The site knows of no backup from the last two days. If the server breaks, everything "
+            "since the last backup is lost. Ask your operator to make a backup now, and to find "
+            "out why the nightly one fails."
+        ),
+        _("You get this e-mail because you are an administrator, and at most once a day."),
     ),
     "waiting": (
         _("Moderation on %(site)s: %(summary)s"),

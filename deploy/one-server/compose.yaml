@@ -1,4 +1,4 @@
-# A site on one server, in four containers. docs/operations/compose.md has the commands.
+# A site on one server, in five containers. docs/operations/compose.md has the commands.
 # The site reads its variables and secrets from config/.env itself. Compose never reads that file,
 # so a `$` in it is an ordinary character, and every backup contains it.
 name: microblog-one-server # shares no volume with docker-compose.yml
@@ -89,6 +89,31 @@ services:
         read_only: true
         bind: { create_host_path: false }
 
+  # It is a container of its own, so that the site, which decodes strangers' files, cannot reach
+  # the backups.
+  backup:
+    <<: [*app, *server]
+    command: [python, -m, upkeep.backups.nightly, /var/backups/microblog, --keep, "7"]
+    depends_on:
+      site: { condition: service_healthy } # it has migrated the database by then
+    healthcheck:
+      test: [CMD, test, -w, /var/backups/microblog]
+      interval: 10s
+      timeout: 5s
+    volumes:
+      - site:/data/site
+      - tmp:/tmp
+      - postgres-socket:/var/run/postgresql
+      - type: bind
+        source: ./config
+        target: /config
+        read_only: true
+        bind: { create_host_path: false }
+      - type: bind
+        source: /var/backups/microblog
+        target: /var/backups/microblog
+        bind: { create_host_path: false }
+
   # `docker compose run --rm manage COMMAND` runs one command, even while the site is stopped.
   # Unlike the site, it can write the configuration and the backups. `up` does not start it.
   manage:
@@ -111,7 +136,7 @@ services:
         bind: { create_host_path: false }
 
   # The site's role needs no password, because PostgreSQL has no network: only the containers that
-  # mount its socket can reach it. Its major version must be that of the Dockerfile's client programs.
+  # mount its socket can reach it. The Dockerfile's client programs must not be older than it.
   postgres:
     <<: *server
     image: postgres:15-bookworm

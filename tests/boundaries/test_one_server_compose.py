@@ -6,9 +6,11 @@ import re
 import shutil
 import ssl
 import stat
+import subprocess
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
 from importlib.resources import files
 from pathlib import Path
 
@@ -21,6 +23,7 @@ from websocket import create_connection
 
 from common.lifecycle import KILL_AFTER_SECONDS
 from deploy.local.conditions import wait_until
+from tests.backups.test_verifying import change_manifest
 from tests.support.commands import ROOT, run
 from tests.support.servers import image
 from tests.support.servers.compose_host import COMPOSE, SERVICES, ComposeHost, compose_host
@@ -33,6 +36,7 @@ from tests.support.servers.one_server import (
 )
 from tests.support.visitors.pages_with_files import load_files
 from tests.support.visitors.uploading import noise
+from upkeep.backups import nightly
 
 PAGE = "compose.md"
 GUIDE = (ROOT / "docs/operations" / PAGE).read_text()
@@ -51,10 +55,10 @@ def test_the_compose_file_is_valid() -> None:
     jsonschema.validate(COMPOSE, json.loads(schema.read_text()))
 
 
-def test_four_containers_run_and_return_after_a_reboot() -> None:
+def test_five_containers_run_and_return_after_a_reboot() -> None:
     started = {name: service for name, service in SERVICES.items() if "profiles" not in service}
 
-    assert started.keys() == {"caddy", "site", "postgres", "redis"}
+    assert started.keys() == {"caddy", "site", "backup", "postgres", "redis"}
     assert {service["restart"] for service in started.values()} == {"unless-stopped"}
 
 
@@ -71,10 +75,12 @@ def test_the_servers_without_a_password_are_out_of_reach() -> None:
     assert all(COMPOSE["networks"][name]["internal"] for name in SERVICES["redis"]["networks"])
 
 
-def test_the_image_has_the_client_programs_of_its_postgresql() -> None:
+def test_the_image_has_the_client_programs_of_the_guides_newest_postgresql() -> None:
     [version] = re.findall(r"apt-get install .*postgresql-client-(\d+)", image.DOCKERFILE)
 
-    assert SERVICES["postgres"]["image"].startswith(f"postgres:{version}-")
+    servers = re.findall(r"postgres:(\d+)-", SERVICES["postgres"]["image"] + GUIDE)
+
+    assert max(servers) == version
 
 
 def test_the_guide_gives_its_folders_to_the_images_user() -> None:
@@ -153,7 +159,14 @@ def post_with_image(client: httpx.Client, content: str) -> tuple[str, str]:
     return f"/tweet/{tweet['id']}", httpx.URL(tweet["media"][0]["url"]).path
 
 
+def wait_for_backup(host: ComposeHost) -> None:
+    """Waits until the container `backup` has made the backup that is due, and has unlocked it."""
+    wait_until(lambda: not nightly.is_due(host.backups, datetime.now().astimezone()), 120)
+    subprocess.run(["flock", host.backups / ".backup-lock", "true"], check=True)
+
+
 def back_up(host: ComposeHost) -> None:
+    wait_for_backup(host)
     host.run_all(read_commands("Back up", PAGE)[0])
 
 
@@ -239,16 +252,33 @@ def test_a_websocket_passes_through_caddy(site: Site) -> None:
 
 
 @LONG
-def test_the_cron_line_makes_a_backup_with_the_variables(site: Site) -> None:
-    [(change_folder, backup)] = re.findall(r"(?m)^30 3 \* \* \* root (.+) && (.+) 2>&1 ", GUIDE)
-    before = set(site.host.backups.glob("2*Z"))
+def test_a_missed_backup_is_made_at_the_start_and_has_the_variables(site: Site) -> None:
+    wait_for_backup(site.host)
+    site.host.run("docker compose stop backup")
+    for backup in site.host.backups.glob("2*Z"):
+        change_manifest(backup, created_at=(datetime.now(UTC) - timedelta(days=1)).isoformat())
 
-    site.host.run_all(["cd /", change_folder, backup])
+    site.host.run(INSTALL[-1])
 
-    [new] = set(site.host.backups.glob("2*Z")) - before
+    wait_for_backup(site.host)
+    new = max(site.host.backups.glob("2*Z"))
     assert (new / "secrets/env").read_text() == (
         site.host.compose_folder / "config/.env"
     ).read_text()
+
+
+@LONG
+def test_the_site_mails_its_administrator_when_backups_have_stopped(site: Site) -> None:
+    wait_for_backup(site.host)
+    data, long_ago = site.host.project.volumes / "site", "2026-01-01T03:30Z"
+    (data / "newest-backup.json").write_text(json.dumps({"created_at": long_ago, "lost_files": 0}))
+    (data / "next-backup-alert").unlink(missing_ok=True)
+    (data / "next-backup-alert").write_text(long_ago)
+
+    site.host.run("docker compose restart site")
+
+    wait_until(lambda: any("no recent backup" in mail["Subject"] for mail in site.mail.mails), 60)
+    assert site.mail.mails[-1]["To"] == DORA["email"]
 
 
 @LONG
@@ -299,6 +329,7 @@ def test_a_new_server_takes_over_from_a_backup(site: Site) -> None:
 def test_a_site_that_was_installed_without_docker_moves_in(site: Site) -> None:
     """Its `.env` names other servers, other folders and another port."""
     flags = "--domain localhost --site-name Old --email-url none --admin-username dora"
+    flags += " --no-members-only"
     [install] = read_commands("Install")
     with one_server() as old, compose_host(site.host.repository) as new:
         old.inputs = [DORA["password"], DORA["password"]]

@@ -16,7 +16,10 @@ from tests.support.servers.one_server import read_commands
 pytestmark = pytest.mark.long
 
 DOCTOR = "docker compose run --rm manage doctor"
-FLAGS = f"--domain localhost --email-url none --admin-username dora --admin-email {DORA['email']}"
+FLAGS = (
+    "--domain localhost --no-members-only --email-url none "
+    f"--admin-username dora --admin-email {DORA['email']}"
+)
 
 
 def read_guide(section: str) -> list[str]:
@@ -42,6 +45,8 @@ def host() -> Iterator[DockerHost]:
     with docker_host(DORA["password"]) as host:
         host.run_as_root(create_folders)
         host.run_all([build, f"{init} {FLAGS}", up])
+        # The first backup starts by itself, and would refuse the tests' own while it runs.
+        wait_until(lambda: "Backed up" in host.run("docker compose logs backup"), 120)
         yield host
 
 

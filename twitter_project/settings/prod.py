@@ -69,6 +69,8 @@ if not env.str("LOG_FORMAT", ""):
 if _file := env_file.loaded():
     IS_SET_UP_BY_INIT = traces.is_set_up_by_init(_file, env_file.read(_file, skip_malformed=True))
 BACKUP_DIR = BACKUP_DIR or system_files.find_default_backups(env_file.path())
+if BACKUP_DIR and BACKGROUND_THREADS:
+    BACKGROUND_THREADS.append("upkeep.backups.alerts.start")
 
 STATIC_ROOT = DATA_DIR / "static"  # filled by `manage.py collectstatic`
 STORAGES["staticfiles"] = {"BACKEND": "twitter_project.server.static_files.HashedStorage"}

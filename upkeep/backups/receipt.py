@@ -1,17 +1,19 @@
 """A receipt of the newest backup in BACKUP_DIR, which `backup` leaves in the data folder.
 
-The running site reads it if it cannot see the backups, as under Compose.
+The running site reads it for its alerts, and if it cannot see the backups, as under Compose.
 """
 
 import json
 from dataclasses import asdict, dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from pathlib import Path
 
 from django.conf import settings
 
 from upkeep.backups.copying import replace_text
 from upkeep.backups.manifest import Manifest
+
+MAX_AGE = timedelta(days=2)  # if the newest backup is older, the nightly one is failing
 
 
 @dataclass(frozen=True, kw_only=True)

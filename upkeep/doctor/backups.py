@@ -3,7 +3,7 @@
 import os
 import shlex
 from collections.abc import Iterator
-from datetime import datetime, timedelta
+from datetime import datetime
 from pathlib import Path
 
 from django.conf import settings
@@ -14,13 +14,12 @@ from upkeep import paths
 from upkeep.backups import receipt
 from upkeep.backups.creating import ForeignFolder, read_history
 from upkeep.backups.manifest import Manifest
+from upkeep.backups.receipt import MAX_AGE
 from upkeep.backups.reporting import describe_count
 from upkeep.container_advice import advise_on_owner
 from upkeep.doctor.findings import Finding
 from upkeep.program import COMMANDS, PROGRAM
 from upkeep.symptoms import Symptom
-
-MAX_AGE = timedelta(days=2)
 
 
 def check_backups() -> Iterator[Finding]:

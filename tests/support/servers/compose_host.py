@@ -238,8 +238,8 @@ class ComposeHost:
             case ["up", "--wait"]:
                 project.stop("site")  # Compose replaces it if the image is new
                 project.up(*(name for name in SERVICES if "profiles" not in SERVICES[name]))
-            case ["stop", service]:
-                project.stop(service)
+            case ["stop", *services]:
+                project.stop(*services)
             case ["restart", service]:
                 project.stop(service)
                 project.up(service)

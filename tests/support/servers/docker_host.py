@@ -27,6 +27,9 @@ services:
   site:
     image: {name}
     env_file: {folder}/proxy.env
+  backup:
+    image: {name}
+    volumes: ["{folder}/backups:/var/backups/microblog"]
   manage:
     image: {name}
     environment: [DJANGO_SUPERUSER_PASSWORD]
