@@ -1,11 +1,10 @@
 """Chats as one member sees them.
 
 Suspended and deleted members are omitted together with their messages, but blocked members are
-still shown. A message from a muted member does not make the chat appear in the list or become
-unread, but it is shown inside the chat.
+still shown. A mute never takes a chat off the list. If it hides the member's notifications, their
+messages do not make the chat unread.
 """
 
-import time
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from typing import NamedTuple
@@ -16,10 +15,12 @@ from common.chat_ids import chat_id_of
 from common.errors import Unavailable, no_such
 from common.http.filtered_pages import Bounds, fill_page
 from common.http.pagination import Page
+from grpc_services.clients import accounts
 from grpc_services.clients.contacts import get_contacts
 from grpc_services.clients.tweets import ThreadMute
 from hydration.read import hydrate_tweets, load_people
 from hydration.shapes import Json
+from hydration.visibility import People
 from tweets import selectors
 from tweets.models import ChatMember
 from tweets.rules.addressing import find_undeliverable, find_unreachable
@@ -33,9 +34,9 @@ _MAX_BATCH_SIZE = 200  # chats in one query
 class _Chat(NamedTuple):
     id: int
     users: Sequence[bytes]  # the JSON of the other members
-    last_id: int  # the newest tweet by the viewer or a member who is not muted, or 0
+    last_id: int  # the newest tweet by the viewer or a visible member, or 0
     is_listed: bool
-    is_unread: bool
+    unread_id: int  # the newest tweet that makes the chat unread, or 0
 
 
 def list_chats(viewer_id: int, *, bounds: Bounds, limit: int) -> Page[Json]:
@@ -72,14 +73,14 @@ def find_chat(user_ids: Collection[int], *, viewer_id: int) -> Json:
         users = [
             people.json_of(id) for id in sorted(user_ids) if people.may_see(None, author_id=id)
         ]
-        chat = _Chat(chat_id, users, last_id=0, is_listed=False, is_unread=False)
+        chat = _Chat(chat_id, users, last_id=0, is_listed=False, unread_id=0)
     return _add_contacts(chat, user_ids, viewer_id)
 
 
 def count_unread(viewer_id: int) -> int:
     """Counts the viewer's unread chats. It runs only one query if there are none."""
     rows = chats.list_memberships(viewer_id, limit=MAX_UNREAD, only_unread=True)
-    return sum(chat.is_listed and chat.is_unread for chat in _load_chats(rows, viewer_id))
+    return sum(chat.is_listed for chat in _load_chats(rows, viewer_id) if chat.unread_id)
 
 
 def _load_chats(rows: Sequence[ChatMember], viewer_id: int) -> list[_Chat]:
@@ -87,11 +88,10 @@ def _load_chats(rows: Sequence[ChatMember], viewer_id: int) -> list[_Chat]:
     if not rows:
         return []
     viewer_chats = list(_with_people(rows, viewer_id))
-    unread = [ThreadMute(chat.last_id, viewer_id) for chat in viewer_chats if chat.is_unread]
+    unread = [ThreadMute(chat.unread_id, viewer_id) for chat in viewer_chats if chat.unread_id]
     muted_ids = {mute.tweet_id for mute in selectors.find_thread_mutes(unread)}
     return [
-        chat._replace(is_unread=False) if chat.last_id in muted_ids else chat
-        for chat in viewer_chats
+        chat._replace(unread_id=0) if chat.unread_id in muted_ids else chat for chat in viewer_chats
     ]
 
 
@@ -101,17 +101,28 @@ def _with_people(rows: Sequence[ChatMember], viewer_id: int) -> Iterator[_Chat]:
     people = load_people(ids, viewer_id=viewer_id)
     if not ids <= people.users.keys() & people.relations.keys():
         raise Unavailable.of_backend("accounts is down: try again later")
-    now = time.time()
     visible_ids = {id for id in ids if not people.is_gone(id)}
-    unmuted_ids = {
-        id for id in visible_ids if people.is_blocked(id) or people.left_out_until([id]) <= now
-    }
+    notifying_ids = visible_ids - _find_ignored(visible_ids, people, viewer_id)
     for row in rows:
         members = written_ids[row.chat_id]
-        last_id = max([row.written_id, *(members[id] for id in members if id in unmuted_ids)])
+        last_id, notifying_id = (
+            max([row.written_id, *(members[id] for id in members if id in author_ids)])
+            for author_ids in (visible_ids, notifying_ids)
+        )
         users = [people.json_of(id) for id in members if id in visible_ids]
-        is_listed, is_unread = last_id > row.hidden_up_to, last_id > row.read_up_to
-        yield _Chat(row.chat_id, users, last_id, is_listed, is_unread)
+        unread_id = notifying_id if notifying_id > row.read_up_to else 0
+        yield _Chat(row.chat_id, users, last_id, last_id > row.hidden_up_to, unread_id)
+
+
+def _find_ignored(user_ids: Collection[int], people: People, viewer_id: int) -> set[int]:
+    """Returns the muted users whose notifications are hidden, which the cache does not say."""
+    pairs = [
+        (viewer_id, id)
+        for id in user_ids
+        if people.relations[id].muting and not people.is_blocked(id)
+    ]
+    relations = accounts.find_relations(pairs, facts=["muting"])
+    return {id for (_, id), relation in relations.items() if relation.ignoring}
 
 
 def _add_contacts(chat: _Chat, other_ids: Collection[int], viewer_id: int) -> Json:
@@ -134,7 +145,7 @@ def _serialize_chats(viewer_chats: Sequence[_Chat], viewer_id: int) -> list[Json
         {
             "id": str(chat.id),
             "users": list(map(orjson.loads, chat.users)),
-            "unread": chat.is_unread,
+            "unread": bool(chat.unread_id),
             "muted": chat.id in muted_ids,
             "last_tweet": last_tweets.get(chat.last_id),
         }

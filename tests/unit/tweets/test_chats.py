@@ -106,7 +106,7 @@ def test_a_mute_holds_until_it_ends_and_a_block_takes_no_message_away(
 
     bob.mute(alice)
     drain()
-    assert listed(bob) == [("alice carol", own, False)]
+    assert listed(bob) == [("alice", alone, False), ("alice carol", theirs, False)]
     assert said(bob, alice, carol) == [theirs, own]
 
     bob.block(alice)
@@ -120,6 +120,22 @@ def test_a_mute_holds_until_it_ends_and_a_block_takes_no_message_away(
     drain()
     bob.client.post(f"/tweet/{alone}/mute")
     assert listed(bob) == [("alice", alone, False), ("alice carol", theirs, True)]
+
+
+@pytest.mark.parametrize("hides_notifications", [False, True])
+def test_a_muted_users_message_is_listed_and_notifies_as_the_mute_says(
+    people: People, drain: Drain, hides_notifications: bool
+) -> None:
+    alice, bob, _ = people
+    mute = {"duration": 3600, "notifications": hides_notifications}
+    assert alice.client.post("/users/bob/mute", mute).status_code == 200
+
+    message = say(bob, "@alice hello")
+    drain()
+
+    assert listed(alice) == [("bob", message, not hides_notifications)]
+    notifications = alice.client.get("/users/me/notifications").json()["notifications"]
+    assert bool(notifications) != hides_notifications
 
 
 def test_a_deleted_account_leaves_its_chats(people: People, drain: Drain) -> None:
