@@ -97,8 +97,10 @@ def notify_of_edits(events: Sequence[TweetEdited]) -> None:
     for event in events:
         before_id = first_id_at(event.edited_at)
         services.notify_of_edit(event.id, before_id=before_id, mentioned_ids=event.mentioned_ids)
-        if event.poll_round:
-            services.notify_of_poll(event.id, author_id=event.user_id, is_reset=True)
+        if event.poll_round or event.changes_question:
+            services.notify_of_poll(
+                event.id, author_id=event.user_id, is_edit=True, keeps_votes=not event.poll_round
+            )
 
 
 def refresh_previewed(events: Sequence[PreviewChanged]) -> None:
@@ -133,7 +135,8 @@ def notify_more_voters(events: Sequence[PollSliced]) -> None:
             event.tweet_id,
             author_id=event.author_id,
             after_id=event.after_id,
-            is_reset=event.kind == "edited",
+            is_edit=event.kind == "edited",
+            keeps_votes=event.keeps_votes,
         )
 
 

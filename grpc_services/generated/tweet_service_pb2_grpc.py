@@ -355,8 +355,7 @@ class TweetServicer:
 
     def GetInvolvedIds(self, request, context):
         """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
-        who did so twice may appear twice. With among_ids, the voters of a poll that was reset count,
-        too.
+        who did so twice may appear twice. With among_ids, the voters of its poll count, too.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')

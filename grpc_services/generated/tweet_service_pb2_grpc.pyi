@@ -84,8 +84,7 @@ class TweetStub:
     """Removes the link previews of tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]
     """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
-    who did so twice may appear twice. With among_ids, the voters of a poll that was reset count,
-    too.
+    who did so twice may appear twice. With among_ids, the voters of its poll count, too.
     """
     GetVoterIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]
     """Returns the users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
@@ -181,8 +180,7 @@ class TweetAsyncStub(TweetStub):
     """Removes the link previews of tweets for a moderator; 1,000 ids at most."""
     GetInvolvedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]  # type: ignore[assignment]
     """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
-    who did so twice may appear twice. With among_ids, the voters of a poll that was reset count,
-    too.
+    who did so twice may appear twice. With among_ids, the voters of its poll count, too.
     """
     GetVoterIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]  # type: ignore[assignment]
     """Returns the users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
@@ -383,8 +381,7 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.GetInvolvedIdsRes, _abc.Awaitable[_tweet_service_pb2.GetInvolvedIdsRes]]:
         """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
-        who did so twice may appear twice. With among_ids, the voters of a poll that was reset count,
-        too.
+        who did so twice may appear twice. With among_ids, the voters of its poll count, too.
         """
 
     @_abc_1.abstractmethod

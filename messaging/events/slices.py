@@ -100,13 +100,14 @@ class NotificationsSliced(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class PollSliced(Event):
-    """Tells the notifications service to notify more voters of a poll's end or reset."""
+    """Tells the notifications service to notify more voters of a poll's end or edit."""
 
     routing_key = "notifications.poll_sliced"
     tweet_id: int
     author_id: int
     after_id: int  # voters up to this id are done
-    kind: str = "poll"  # the notifications' kind; `edited` for a reset
+    kind: str = "poll"  # the notifications' kind; `edited` for an edit
+    keeps_votes: bool = False  # true if the edit has not reset the votes
     at: datetime
 
 

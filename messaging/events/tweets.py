@@ -48,6 +48,7 @@ class TweetEdited(Event):
     mentioned_ids: tuple[int, ...] = ()  # users whom only the new version mentions
     unmentioned_ids: tuple[int, ...] = ()  # users whom only the previous version mentions
     poll_round: int | None = None  # the poll's new round, if the edit has reset its votes
+    changes_question: bool = False  # an open poll has another text or other options
     changed_media_ids: tuple[int, ...] = ()  # uploads that were added or removed
 
 

@@ -9,7 +9,7 @@ from collections.abc import Collection, Sequence
 from django.utils import timezone
 
 from common.database.transactions import atomic
-from common.ids import MAX_ID
+from common.ids import MAX_ID, first_id_at
 from grpc_services.clients import participants, tweets
 from grpc_services.clients.notifications import Kind
 from messaging.events import EditSliced, FilteringSliced, NotificationsSliced, PollSliced
@@ -28,7 +28,7 @@ from notifications.models import (
     Subscription,
 )
 from notifications.selectors import read_rows
-from notifications.services.writing import Changes, refresh
+from notifications.services.writing import Changes, delete_older, refresh
 
 # The number of notifications that one queue message changes.
 SLICE_SIZE = BATCH_SIZE
@@ -132,21 +132,36 @@ def notify_of_edit(tweet_id: int, *, before_id: int, mentioned_ids: Collection[i
 
 
 def notify_of_poll(
-    tweet_id: int, *, author_id: int, after_id: int = 0, is_reset: bool = False
+    tweet_id: int,
+    *,
+    author_id: int,
+    after_id: int = 0,
+    is_edit: bool = False,
+    keeps_votes: bool = False,
 ) -> None:
-    """Notifies the voters above `after_id` that a poll has ended or was reset.
+    """Notifies the voters above `after_id` that a poll has ended or was edited.
 
-    If it has ended, the first slice also notifies its author.
+    If it has ended, the first slice also notifies its author. The notification of an edit replaces
+    that of an earlier one, which the voter may have read.
     """
-    kind: Kind = "edited" if is_reset else "poll"
-    page = participants.get_voter_ids(tweet_id, after_id=after_id, were_reset=is_reset)
-    user_ids = page.items if after_id or is_reset else [author_id, *page.items]
-    refresh(Key(user_id, kind, tweet_id, author_id) for user_id in user_ids)
+    kind: Kind = "edited" if is_edit else "poll"
+    were_reset = is_edit and not keeps_votes
+    page = participants.get_voter_ids(tweet_id, after_id=after_id, were_reset=were_reset)
+    user_ids = page.items if after_id or is_edit else [author_id, *page.items]
+    keys = [Key(user_id, kind, tweet_id, author_id) for user_id in user_ids]
+    for tweet in tweets.get_tweets([tweet_id]) if is_edit else ():
+        delete_older(keys, before_id=first_id_at(tweet.edited_at or tweet.created_at))
+    refresh(keys)
     if page.next is not None:
         now = timezone.now()
         publish_alone(
             PollSliced(
-                tweet_id=tweet_id, author_id=author_id, after_id=page.next, kind=kind, at=now
+                tweet_id=tweet_id,
+                author_id=author_id,
+                after_id=page.next,
+                kind=kind,
+                keeps_votes=keeps_votes,
+                at=now,
             ),
             service="notifications",
         )

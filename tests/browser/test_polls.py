@@ -106,8 +106,6 @@ def test_a_further_date_and_a_new_text_reach_a_voter_who_keeps_the_vote(
     dialog.get_by_label("Text", exact=True).fill("When do we row?")
     dialog.get_by_label("Option 3").fill("May 3")
     dialog.get_by_role("button", name="Save").click()
-    dialog.get_by_label("Keep the votes").check()
-    dialog.get_by_role("button", name="Save").click()
 
     expect(bob.page.locator("div.poll b")).to_have_text(["0%", "100%", "0%"], timeout=LIVE)
     allow_refusals(alice)

@@ -35,11 +35,11 @@ def start_poll(request: PollRequest) -> Poll:
     )
 
 
-def change_poll(poll: Poll | None, request: PollRequest) -> Poll:
+def change_poll(poll: Poll | None, request: PollRequest, *, has_remote_votes: bool) -> Poll:
     """Applies an edit, keeping omitted fields.
 
-    The votes survive a new expiry. If the poll shows its voters, they also survive options that
-    are added at the end, because the voters can change their votes. Other changes reset them.
+    The votes survive a new expiry, and options that are added at the end. Other changes reset
+    them. So do added options after a remote vote, because other servers then ask again.
     """
     if poll is None:
         raise Invalid.of_field("poll", _("the tweet has no poll; post a new tweet with one"))
@@ -54,7 +54,7 @@ def change_poll(poll: Poll | None, request: PollRequest) -> Poll:
         hide_totals=request.get("hide_totals", poll.hide_totals),
     )
     kept_options = new_poll.options[: len(poll.options)]
-    if poll.shows_voters and replace(new_poll, options=kept_options) == poll:
+    if not has_remote_votes and replace(new_poll, options=kept_options) == poll:
         num_added = len(new_poll.options) - len(poll.options)
         new_poll = replace(new_poll, votes=poll.votes + (0,) * num_added)
     elif new_poll != poll:

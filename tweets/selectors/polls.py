@@ -73,11 +73,7 @@ def list_voter_ids(
     return cut_page(list(ids[: limit + 1]), limit, key=lambda id: id)
 
 
-def find_voters_of_reset(tweet_id: int, *, among: Collection[int]) -> list[int]:
-    """Returns the users in `among` who voted in any round, if the poll has been reset."""
-    poll = _find_poll(tweet_id)
-    if poll is None or not poll.round:
-        return []
+def find_voters_of_any_round(tweet_id: int, *, among: Collection[int]) -> list[int]:
     votes = Vote.objects.filter(tweet_id=tweet_id, user_id__in=among)
     return list(votes.values_list("user_id", flat=True))
 

@@ -1,7 +1,7 @@
 """Converts between the form fields of poll_fields.html and the API's `poll` object."""
 
 from collections.abc import Mapping
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from django.conf import settings
 from django.utils.translation import gettext as _
@@ -15,14 +15,6 @@ from tweets import operations as tweets
 
 _OPTION_FIELDS = tuple(f"poll_{number}" for number in range(1, MAX_POLL_OPTIONS + 1))
 _FLAGS: Final = ("multiple", "hide_totals")
-
-
-class VotesAtStake(NamedTuple):
-    """The votes that an edit resets, once its author has confirmed that."""
-
-    num_voters: int = 0
-    can_be_kept: bool = False  # true if the author may keep them instead
-    must_be_kept: bool = False  # true if other servers would not let their people vote again
 
 
 def read_poll(form: Mapping[str, Any]) -> Json | None:
@@ -63,27 +55,20 @@ def editable_poll(tweet: Tweet) -> Json | None:
     return fields | {"shows_voters": True} if poll["shows_voters"] else fields
 
 
-def find_votes_at_stake(
-    tweet: Tweet, new_poll: Json | None, *, is_new_question: bool
-) -> VotesAtStake:
-    """Predicts `tweets.rules.polls.change_poll`, and adds the rule for a new text.
-
-    A new text resets a secret poll, because its voters cannot change their votes. After a remote
-    person has voted, only a change that other servers see in the options resets it.
-    """
+def count_votes_at_stake(tweet: Tweet, new_poll: Json | None) -> int:
+    """Counts the voters whose votes `tweets.rules.polls.change_poll` would reset."""
     poll, current_poll = tweet["poll"], editable_poll(tweet)
-    if not (poll and current_poll and new_poll):
-        return VotesAtStake()
-    if poll["shows_voters"]:  # options that are added at the end keep the votes
-        new_poll = new_poll | {"options": new_poll["options"][: len(poll["options"])]}
+    if not (poll and current_poll and new_poll and poll["num_voters"]):
+        return 0
     changed = {name for name in ("options", *_FLAGS) if new_poll.get(name) != current_poll[name]}
-    if not (changed or is_new_question):
-        return VotesAtStake()
-    if changed <= {"hide_totals"} and _has_remote_votes(tweet):
-        # The operation refuses a change of `hide_totals`, so the page need not ask.
-        num_voters = 0 if changed else poll["num_voters"]
-        return VotesAtStake(num_voters, can_be_kept=True, must_be_kept=True)
-    return VotesAtStake(poll["num_voters"], can_be_kept=poll["shows_voters"] and not changed)
+    only_adds = new_poll["options"][: len(poll["options"])] == current_poll["options"]
+    if changed == {"options"} and only_adds:
+        resets = _has_remote_votes(tweet)
+    elif changed == {"hide_totals"}:
+        resets = not _has_remote_votes(tweet)  # otherwise the operation refuses the edit
+    else:
+        resets = bool(changed)
+    return poll["num_voters"] if resets else 0
 
 
 def _has_remote_votes(tweet: Tweet) -> bool:

@@ -56,14 +56,17 @@ def test_a_remote_vote_of_an_earlier_round_keeps_nothing(as_alice, bob, sign_in,
     assert count() == [0, 0]
 
 
-@pytest.mark.parametrize("earlier_answer", [{}, {"votes": "reset"}])
-def test_the_page_says_that_the_votes_stay(alice, visit, id, count, earlier_answer):
-    browser, url = visit(alice), f"/@alice/{id}/edit"
+def test_the_page_asks_before_an_added_option_resets_remote_votes(alice, visit, id, count):
+    browser, url, form = visit(alice), f"/@alice/{id}/edit", FORM | {"poll_3": "Milk"}
 
-    page = browser.post(url, FORM | earlier_answer).text
-    assert ("Keep the votes" in page, "Delete the votes" in page) == (True, False)
-    assert Tweet.objects.get().content == "Wich?"
-    browser.post(url, FORM | {"votes": "keep"})
+    assert "This change resets the poll." in browser.post(url, form).text
+    browser.post(url, form | {"votes": "reset"})
+
+    assert count() == [0, 0, 0]
+
+
+def test_a_new_text_on_the_page_keeps_the_votes(alice, visit, id, count):
+    visit(alice).post(f"/@alice/{id}/edit", FORM | {"votes": "reset"})
 
     assert (Tweet.objects.get().content, count()) == ("Which one?", [1, 1])
 

@@ -51,7 +51,7 @@ def test_options_at_the_end_keep_the_votes(
     for poll in (read_poll(Person(bob), poll_id), orjson.loads(live_tweet.json)["poll"]):
         assert totals(poll) == [1, 0, 1, 0, 0]
         assert (poll["round"], poll["num_voters"], poll["choices"]) == (0, 1, [0, 2])
-    assert not Notification.objects.exists()
+    assert list(Notification.objects.values_list("user_id", "kind")) == [(bob.id, "edited")]
     call_command("audit", wait=0, only=["polls", "notifications"])
 
 
@@ -91,13 +91,13 @@ def test_another_change_resets_the_votes(poll_id: int, alice: User, change: dict
     assert (poll["round"], totals(poll)) == (1, [0] * len(change["options"]))
 
 
-def test_an_added_option_resets_a_secret_poll(alice: User, bob: User) -> None:
+def test_an_added_option_keeps_the_votes_of_a_secret_poll(alice: User, bob: User) -> None:
     id = ask(Person(alice))
     vote(Person(bob), id, 0)
 
     edit(alice, id, options=MORE_OPTIONS)
 
-    assert read_poll(Person(alice), id)["num_voters"] == 0
+    assert read_poll(Person(alice), id)["num_voters"] == 1
 
 
 def test_an_ended_poll_takes_no_option(poll_id: int, alice: User) -> None:

@@ -9,6 +9,7 @@ from django.utils import timezone
 from accounts.services import delete_user
 from grpc_services.clients import polls
 from tests.support.features.timelines import Person
+from tests.support.visitors.third_party import app_of
 from tweets.models import Tweet, Vote
 
 
@@ -57,6 +58,36 @@ def test_a_new_question_resets_the_votes_on_request_and_the_voters_are_told(
     assert voter.client.post(f"/tweet/{poll}/vote", {"choices": [1]}).status_code == 200
     drain()
     call_command("audit", "--only", "notifications", wait=0)
+
+
+def list_notifications(user):
+    page = Person(user).client.get("/users/me/notifications").json()
+    return [(item["kind"], item["id"]) for item in page["notifications"]]
+
+
+def test_each_new_text_tells_the_voters_whichever_interface_edits(poll, alice, bob, drain):
+    Person(alice).edit(poll, "Cake!")
+    drain()
+    [(first_kind, first_id)] = list_notifications(bob)
+
+    app_of(alice).put(
+        f"/api/v1/statuses/{poll}", status="Who pays for the roof?", poll={"options": ["Yes", "No"]}
+    )
+    drain()
+
+    [(second_kind, second_id)] = list_notifications(bob)
+    assert (first_kind, second_kind, stored().votes) == ("edited", "edited", (1, 1))
+    assert int(second_id) > int(first_id)
+    call_command("audit", "--only", "notifications", wait=0)
+
+
+def test_voters_hear_nothing_of_a_warning_or_of_an_ended_poll(poll, alice, bob, drain):
+    Person(alice).edit(poll, "Cake?", content_warning="Food")
+    end()
+    Person(alice).edit(poll, "Ban cats?")
+    drain()
+
+    assert list_notifications(bob) == []
 
 
 def test_a_new_question_leaves_an_ended_poll(poll, alice):

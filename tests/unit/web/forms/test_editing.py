@@ -19,7 +19,7 @@ CAKE = {"content": "Cake?", "poll_1": "Yes", "poll_2": "No"}
 
 
 @pytest.mark.django_db(transaction=True)  # a commit invalidates the cache
-def test_a_new_question_resets_the_votes_after_a_warning(
+def test_a_changed_option_resets_the_votes_after_a_warning(
     alice: User, bob: User, visit: Visit
 ) -> None:
     client = visit(alice)
@@ -28,14 +28,16 @@ def test_a_new_question_resets_the_votes_after_a_warning(
     vote(Person(bob), id, 0)
 
     client.post(f"{page}/edit", CAKE | {"content": "Cake?\r\n", "poll_expires_in": "3600"})
-    warned = client.post(f"{page}/edit", CAKE | {"content": "Ban cats?"})
+    warned = client.post(f"{page}/edit", CAKE | {"content": "Ban cats?", "poll_2": "Never"})
 
     assert "This change resets the poll. 1 person has voted" in warned.text
     assert ">Ban cats?</textarea>" in warned.text
     assert '<input type="checkbox" name="votes" value="reset" required autofocus>' in warned.text
     assert (Tweet.objects.get().content, read_poll(Person(bob), id)["num_voters"]) == ("Cake?", 1)
 
-    client.post(f"{page}/edit", CAKE | {"content": "Ban cats?", "votes": "reset"})
+    client.post(
+        f"{page}/edit", CAKE | {"content": "Ban cats?", "poll_2": "Never", "votes": "reset"}
+    )
 
     assert Tweet.objects.get().content == "Ban cats?"
     assert read_poll(Person(bob), id)["num_voters"] == 0

@@ -5,6 +5,7 @@ import pytest
 from accounts.models import User
 from tests.support.features.polls import ask, read_poll, read_voters, vote
 from tests.support.features.timelines import Person
+from tests.support.fixture_types import Drain
 from tests.unit.web.conftest import Visit
 from tweets.models import Draft, Tweet, Vote
 
@@ -113,30 +114,17 @@ def test_a_further_date_is_saved_without_a_question(
 
 
 @pytest.mark.parametrize("added", [{}, {"poll_3": "May 3"}], ids=["text", "text and date"])
-@pytest.mark.parametrize(("choice", "voters"), [("keep", {"bob": [1]}), ("reset", {})])
-def test_the_author_decides_whether_a_new_text_keeps_the_votes(
-    poll_id: int,
-    alice: User,
-    visit: Visit,
-    added: dict[str, str],
-    choice: str,
-    voters: dict[str, list[int]],
+def test_a_new_text_keeps_the_votes(
+    poll_id: int, alice: User, visit: Visit, added: dict[str, str]
 ) -> None:
-    url, form = f"/@alice/{poll_id}/edit", DATES | added | {"content": "When do we row?"}
-    asked = visit(alice).post(url, form)
-    assert f'name="votes" value="{choice}" required' in asked.text
-    assert Tweet.objects.get().content == "When?"
-
-    visit(alice).post(url, form | {"votes": choice})
+    visit(alice).post(f"/@alice/{poll_id}/edit", DATES | added | {"content": "When do we row?"})
 
     assert Tweet.objects.get().content == "When do we row?"
-    assert read_voters(Person(alice), poll_id) == voters
+    assert read_voters(Person(alice), poll_id) == {"bob": [1]}
 
 
-def test_a_changed_date_needs_a_confirmation_even_after_choosing_to_keep_the_votes(
-    poll_id: int, alice: User, visit: Visit
-) -> None:
-    form = DATES | {"content": "When do we row?", "poll_2": "May 9", "votes": "keep"}
+def test_a_changed_date_needs_a_confirmation(poll_id: int, alice: User, visit: Visit) -> None:
+    form = DATES | {"content": "When do we row?", "poll_2": "May 9"}
 
     warned = visit(alice).post(f"/@alice/{poll_id}/edit", form)
 
@@ -144,12 +132,17 @@ def test_a_changed_date_needs_a_confirmation_even_after_choosing_to_keep_the_vot
     assert read_voters(Person(alice), poll_id) == {"bob": [1]}
 
 
-def test_a_secret_poll_cannot_keep_its_votes_for_a_new_text(
-    alice: User, bob: User, visit: Visit
+def test_a_corrected_question_keeps_secret_votes_and_tells_the_voters(
+    alice: User, bob: User, visit: Visit, drain: Drain
 ) -> None:
     id = ask(Person(alice))
     vote(Person(bob), id, 0)
 
-    warned = visit(alice).post(f"/@alice/{id}/edit", {"content": "Ban cats?", "votes": "keep"})
+    visit(alice).post(f"/@alice/{id}/edit", {"content": "Which one?"})
+    drain()
 
-    assert "This change resets the poll." in warned.text
+    assert (Tweet.objects.get().content, read_poll(Person(bob), id)["choices"]) == (
+        "Which one?",
+        [0],
+    )
+    assert "edited a poll that you voted in" in visit(bob).get("/notifications").text
