@@ -74,8 +74,8 @@ def _run_job(job: dict[str, Any]) -> dict[str, Any]:
 
 
 def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Processed | Pending:
-    format = formats.detect(source)
     profile_size = limits.PROFILE_SIZES.get(purpose)
+    format = formats.detect(source, takes_videos=not profile_size)
     if format in formats.VIDEO_FORMATS:
         if profile_size or purpose == "link":
             raise Refused(gettext_noop("must be a picture, not a video"))

@@ -19,9 +19,10 @@ _SIGNATURES = {
     "mov": rb"....ftyp|\0...(moov|wide|free)|....mdat",
     "matroska": rb"\x1a\x45\xdf\xa3",
 }
+_NO_PICTURE_MESSAGE = gettext_noop("must be a picture (JPEG, PNG, GIF, WebP, AVIF, HEIC, BMP)")
 
 
-def detect(source: Path) -> str:
+def detect(source: Path, *, takes_videos: bool = True) -> str:
     with source.open("rb") as file:
         start = file.read(40)
     if not start:
@@ -29,4 +30,4 @@ def detect(source: Path) -> str:
     for name, signature in _SIGNATURES.items():
         if re.match(signature, start, re.DOTALL):
             return name
-    raise Refused(UNKNOWN_TYPE_MESSAGE)
+    raise Refused(UNKNOWN_TYPE_MESSAGE if takes_videos else _NO_PICTURE_MESSAGE)

@@ -59,3 +59,28 @@ def test_a_post_is_edited_through_its_menu(tab: Tab, alice: Member) -> None:  # 
     tab.press("Save")
 
     tab.find("article.tweet", text="Old and new")
+
+
+def test_back_doubles_no_part_of_a_thread(tab: Tab) -> None:
+    """Unlike Playwright's Chromium, these browsers keep whole pages for Back."""
+    tab.go("/home")
+    tab.type("content", "first")
+    tab.press("Add to thread")
+    tab.find(".parts", text="first")
+    tab.type("content", "second, half")
+    tab.find(".side nav > [href='/notifications']").click()
+    tab.wait_for_page("/notifications")
+
+    tab.run("history.back()")
+    is_reloaded = "return document.querySelector('[name=content]')?.defaultValue === 'second, half'"
+    tab.wait(lambda: tab.run(is_reloaded), "the stored part")
+    tab.find(".composer[data-ready]")
+    tab.press("Add to thread")
+    tab.find(".parts", text="second, half")
+    tab.type("content", "third")
+    tab.press("Post all")
+
+    tab.find("article.tweet", text="third")
+    posts = tab.list_visible(":is(#focus, .conversation) .content")
+    texts = [post.get_property("textContent") for post in posts]
+    assert texts == ["first", "second, half", "third"]

@@ -164,6 +164,20 @@ def test_the_pages(reader: Reader, alice: Visitor, bob: Visitor, open_phone: Ope
     assert stranger.flaws + reader.flaws == []
 
 
+def test_a_refused_log_in_leaves_one_chooser(open_phone: OpenBrowser) -> None:
+    visitor = open_phone()
+    page = visitor.page
+    page.goto("/login")
+    page.locator("[name=email]").fill("nobody")
+    page.locator("[name=password]").fill("not the password")
+
+    page.keyboard.press("Enter")
+
+    expect(page.get_by_role("alert")).to_be_visible()
+    expect(page.locator("[action='/settings/language']")).to_have_count(1)
+    visitor.problems.clear()
+
+
 def test_the_menus_and_dialogs(reader: Reader, alice: Visitor, bob: Visitor) -> None:
     page, threads = alice.page, [post(alice, content="朝"), post(bob, content="夜")]
     seen_urls = set()

@@ -201,6 +201,12 @@ def test_a_bad_file_is_refused_with_its_reason(process, name):
         process(make())
 
 
+@pytest.mark.parametrize("purpose", ["avatar", "header"])
+def test_a_bad_profile_image_is_not_told_to_be_a_video(process, purpose):
+    with pytest.raises(Refused, match=r"must be a picture \([^)]+\)$"):
+        process(b"The free lunch is over.", purpose=purpose)
+
+
 @pytest.mark.slow
 def test_refusals_take_little_time_and_memory(process, new_decoders):
     need_proc()

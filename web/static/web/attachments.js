@@ -27,13 +27,15 @@ export function listAttachments(form) {
     key: row.dataset.key,
     id: row.querySelector("[name=media_id]").value,
     alt: row.querySelector("textarea").value,
+    isRefused: uploads.get(row.dataset.key)?.isRefused,
   }));
 }
 
 export function restoreAttachments(form, attachments = []) {
   listOf(form).replaceChildren();
-  for (const { id, alt, key = id } of attachments) {
+  for (const { id, alt, key = id, isRefused } of attachments) {
     if (!uploads.has(key)) {
+      if (isRefused) continue;
       uploads.set(key, new Upload());
       if (id) uploads.get(key).follow({ id });
       else uploads.get(key).fail(gettext("This upload did not finish. Add the file again."));
@@ -60,18 +62,18 @@ function addFiles(form, files) {
     if (problem) upload.fail(problem);
     else upload.send({ file });
     upload.name = file.name;
-    upload.addEventListener("change", () => upload.media && saveMediaId(form.dataset.autosave, key, upload.media.id));
+    upload.addEventListener("change", () => (upload.media || upload.isRefused) && saveResult(form.dataset.autosave, upload));
     addRow(form, key, "");
   }
   form.dispatchEvent(new Event("input"));
 }
 
-// Sets only the id, because another form may have changed the autosave during the upload.
-function saveMediaId(name, key, id) {
+// Sets only the result, because another form may have changed the autosave during the upload.
+function saveResult(name, { key, media, isRefused }) {
   const autosave = readOwnAutosave(name);
   const attachment = autosave?.pictures?.find((attachment) => attachment.key === key);
-  if (!attachment || attachment.id) return;
-  attachment.id = id;
+  if (!attachment) return;
+  Object.assign(attachment, { id: media?.id, isRefused });
   writeAutosave(name, autosave);
 }
 

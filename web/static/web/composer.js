@@ -47,6 +47,7 @@ function restoreForm(form, key) {
   if (form.elements.without_preview) form.elements.without_preview.checked = Boolean(autosave.without_preview);
   fillPoll(form, autosave.poll);
   restoreAttachments(form, autosave.pictures);
+  if (autosave.pictures?.some(({ isRefused }) => isRefused)) saveForm(form, key);
   growFields(form);
 }
 
@@ -66,7 +67,8 @@ function showPostedTweet(form, xhr) {
   if (url.startsWith("/messages/")) return toast(gettext("Sent"), { link: url, label: gettext("Open the chat") });
   if (!form.elements.reply && document.querySelector("[data-live]")?.dataset.live === "home") {
     document.querySelector("#feed > .empty")?.remove();
-    window.htmx.swap("#feed", card, { swapStyle: "afterbegin" });
+    // The page may show the tweet already, if an earlier response was lost.
+    if (!document.getElementById(`t${url.split("/").pop()}`)) window.htmx.swap("#feed", card, { swapStyle: "afterbegin" });
   }
   toast(gettext("Posted"), { link: url, label: gettext("View") });
 }
@@ -116,6 +118,8 @@ function setLabel(form, label) {
   const button = form.querySelector("button:not([type])");
   button.dataset.label ||= button.textContent;
   button.textContent = label || (isMessage(form) && button.dataset.messageLabel) || button.dataset.label;
+  const heading = form.parentElement?.querySelector(".bar [data-label]");
+  if (heading) heading.textContent = isMessage(form) ? heading.dataset.messageLabel : heading.dataset.label;
   showAudience(form);
 }
 

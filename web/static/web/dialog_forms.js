@@ -68,10 +68,10 @@ export async function finishInDialog(form, fields) {
   else SUCCESS_HANDLERS[action](form.dataset.about, fields);
 }
 
-// The composer needs no confirmation, because it has an autosave.
+// The composer needs no confirmation, because it has an autosave. A change of attachments fires the event on the form.
 dialog.addEventListener("input", ({ target }) => {
-  if (target.matches(".form :is(textarea, input:not([type=radio], [type=checkbox]))")) guardDialog();
-});
+  if (target.matches("form.form, .edited-media *, .form :is(textarea, input:not([type=radio], [type=checkbox]))")) guardDialog();
+}, true);
 window.addEventListener("beforeunload", (event) => isGuarded && event.preventDefault());
 // A page can't prevent a second "cancel" in a row, but it can prevent the Escape keydown.
 for (const name of ["keydown", "cancel"]) {

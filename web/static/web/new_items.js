@@ -53,6 +53,7 @@ export function onTweet(tweet, to) {
   else setTimeout(add, OWN_TWEET_DELAY_MS);
 }
 
+export const offerNewItems = () => newItems.setOthers(true);
 export const onDeleted = (id) => newItems.remove(id);
 
 export function onNotification(id) {
@@ -72,10 +73,9 @@ export function onFollowRequest(user) {
 // A reset for Home alone follows a late post, which may belong far below the first page.
 export function onReset(to, isNothingLost) {
   if (!isForTopics(to)) return;
-  const offer = () => newItems.setOthers(true);
   const mayAsk = isNothingLost ? newItems.isFor("tweet") : String(to) === "home";
-  if (newItems.others || !mayAsk) return offer();
-  import("./feed_news.js").then(async ({ hasNewTweets }) => (await hasNewTweets()) && offer()).catch(offer);
+  if (newItems.others || !mayAsk) return offerNewItems();
+  import("./feed_news.js").then(async ({ hasNewTweets }) => (await hasNewTweets()) && offerNewItems()).catch(offerNewItems);
 }
 
 // In a thread the button adds the new replies, so that open branches stay open.

@@ -59,7 +59,7 @@ export const handlers = {
   tweet_deleted({ id }) {
     for (const tweet of tweetsOf(id)) hide(tweet, gettext("This post was deleted."));
     const repost = document.getElementById(`t${id}`);
-    if (repost) hide(repost, gettext("This repost was undone."));
+    if (repost && repost.dataset.id !== id) hide(repost, gettext("This repost was undone."));
     tellNewItems("onDeleted", id);
   },
   counts: (tweet) => withCounts(({ showCounts }) => showCounts(tweet)),

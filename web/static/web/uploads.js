@@ -23,6 +23,10 @@ export class Upload extends EventTarget {
   key = String(Math.random()).slice(2); // the idempotency key
   #xhr;
 
+  get isRefused() {
+    return this.state === "failed" && !this.canRetry;
+  }
+
   // `fields` has the file. Resolves when the upload is no longer working.
   async send(fields = this.fields) {
     this.update({ fields, state: "working", note: gettext("Waiting…"), canRetry: false });
