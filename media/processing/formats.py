@@ -19,7 +19,7 @@ _SIGNATURES = {
     "mov": rb"....ftyp|\0...(moov|wide|free)|....mdat",
     "matroska": rb"\x1a\x45\xdf\xa3",
 }
-_NO_PICTURE_MESSAGE = gettext_noop("must be a picture (JPEG, PNG, GIF, WebP, AVIF, HEIC, BMP)")
+_NO_IMAGE_MESSAGE = gettext_noop("must be a picture (JPEG, PNG, GIF, WebP, AVIF, HEIC, BMP)")
 
 
 def detect(source: Path, *, takes_videos: bool = True) -> str:
@@ -30,4 +30,4 @@ def detect(source: Path, *, takes_videos: bool = True) -> str:
     for name, signature in _SIGNATURES.items():
         if re.match(signature, start, re.DOTALL):
             return name
-    raise Refused(UNKNOWN_TYPE_MESSAGE if takes_videos else _NO_PICTURE_MESSAGE)
+    raise Refused(UNKNOWN_TYPE_MESSAGE if takes_videos else _NO_IMAGE_MESSAGE)

@@ -47,8 +47,8 @@ def find_saved(posts: list[Json], opened: str) -> int | None:
 
 
 def find_place(posts: list[Json], post: Json, form: QueryDict) -> Place:
-    opened = form.get("opened", "")
-    writer = sha256(form["key"].encode()).hexdigest()[:12] if form.get("key") else ""
+    opened, form_key = form.get("opened", ""), form.get("key", "")
+    writer = form_key and sha256(form_key.encode()).hexdigest()[:12]
     writers = [_split_key(stored_post)[1] for stored_post in posts]
     is_own = bool(writer) and writer in writers
     position = writers.index(writer) if is_own else find_saved(posts, opened)

@@ -65,13 +65,12 @@ pufm puf-     pu--      pu--     pufm      pufm  pufm   ----    ----     ----   
     POST   /tweet/<tweet_id>/vote
 
 # Chats have the tweets that are for the viewer and somebody else.
----- ----     ----      ----     ---m      ---m  ----   ---m    ---m     ----      401
-    GET    /users/me/conversations
-    PATCH  /users/me/conversations/<conversation_id>
-422  ----     ----      ----     ---m      ---m  ----   ---m    ---m     ----      401
-    GET    /users/me/conversations/lookup
 ---- ----     ----      ----     ---m      ---m  ---m   ---m    ---m     ----      401
+    GET    /users/me/conversations
     GET    /users/me/conversations/<conversation_id>
+    PATCH  /users/me/conversations/<conversation_id>
+422  ----     ----      ----     ---m      ---m  ---m   ---m    ---m     ----      401
+    GET    /users/me/conversations/lookup
 
 # Users cannot report themselves. Despite a block, they can report public tweets and mentions.
 422  puf-     pu--      pu--     pufm      pufm  pufm   pufm    pufm     ----      401
