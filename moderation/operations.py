@@ -77,7 +77,7 @@ def report(
 def list_reports(caller: SignedIn, cursor: str | None = None, limit: int = DEFAULT_LIMIT) -> Json:
     """List my reports.
 
-    The newest comes first. A report is deleted 30 days after moderators have handled it.
+    The newest comes first. A report is deleted 30 days after the last decision on it.
     """
     page = selectors.list_reports(caller.viewer_id, cursor=read_cursor(cursor), limit=limit)
     reports = [serializers.serialize_report(serializers.OWN_REPORT, row) for row in page.items]

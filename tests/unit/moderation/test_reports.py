@@ -186,3 +186,40 @@ def test_racing_reports_are_counted_and_one_of_racing_moderators_decides(
     root = Moderator(id=1, username="root", is_superuser=True)
     act = partial(deciding.take_actions, root, "suspend", user_id=alice.id, seen=new_id())
     assert kinds(run_concurrently([act] * 3)) == ["Conflict", "Conflict", "list"]
+
+
+@pytest.mark.parametrize("appealed", ["remove", "warn"])
+@pytest.mark.parametrize(
+    ("decide", "column"), [(deciding.uphold, "upheld_at"), (deciding.grant, "undone_at")]
+)
+def test_an_appeal_keeps_the_reports_until_30_days_after_its_decision(
+    author, reporter, mona, appealed, decide, column
+):
+    moderator = Moderator(id=mona.id, username="mona", is_superuser=True)
+    report(reporter, author, author.post("pills"))
+    deciding.take_actions(moderator, "remove", "warn", user_id=author.id)
+    action = Action.objects.get(kind=appealed)
+    deciding.appeal(user_id=author.id, action_id=action.id, text="It was a joke")
+
+    prune_after(days=90)
+    assert Snapshot.objects.filter(text="pills").exists()
+
+    decide(moderator, user_id=author.id, action_id=action.id)
+    Action.objects.filter(id=action.id).update(**{column: timezone.now() - timedelta(days=29)})
+    prune_after(days=90)
+    assert Snapshot.objects.filter(text="pills").exists()
+
+    Action.objects.filter(id=action.id).update(**{column: timezone.now() - timedelta(days=31)})
+    prune_after(days=90)
+    assert not Report.objects.exists()
+
+
+def test_an_appeal_keeps_no_report_that_came_after_its_action(author, reporter, desk):
+    report(reporter, author)
+    deciding.appeal(user_id=author.id, action_id=desk.act("warn"), text="It was a joke")
+    report(reporter, author, author.post("pills"))
+    desk.act("dismiss")
+
+    prune_after(days=31)
+
+    assert [kept.closed_by.kind for kept in Report.objects.all()] == ["warn"]
