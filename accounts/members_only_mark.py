@@ -4,6 +4,7 @@ from django.conf import settings
 from django.core.management.base import CommandError
 
 from accounts.models import SiteProfile
+from hydration.audit import drop_all
 
 
 def store_or_check() -> None:
@@ -15,6 +16,7 @@ def store_or_check() -> None:
             "this site is for members only, but MEMBERS_ONLY is not on: set MEMBERS_ONLY=on, or "
             f"run {settings.PROGRAM} open_site to publish what the members have written"
         )
+    drop_all()  # cached tweets and users have the permanent URLs of files, which end now
     SiteProfile.objects.update_or_create(id=SiteProfile.ID, defaults={"was_members_only": True})
 
 

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.utils import timezone
 
+from common import file_urls
 from common.ids import parse_id
 from common.redis.client import redis_client
 from common.redis.commands import reply_or_none, run_all
@@ -72,6 +73,12 @@ def drop_stale(stale: Iterable[tuple[str, int]]) -> None:
     run_all(commands)
 
 
+def drop_all() -> None:
+    """Drops every cached value, as is needed after a setting has changed how they are made."""
+    for names in iter_cached():
+        drop_stale((name, 0) for name in names)
+
+
 def _owner(name: str) -> int | None:
     """Returns the id in a key's name, or None for a name that is not ours."""
     return parse_id(name.partition(":")[2].removeprefix("{feed:").removesuffix("}"))
@@ -88,7 +95,7 @@ def _find_stale_entries(entry_ids: Sequence[int]) -> list[int]:
         tweet = actual_tweets.get(id)
         if entry and tweet is None and entry.tweet_id != id and entry.tweet_id not in actual_tweets:
             continue  # a repost of a deleted tweet shows nothing, so its key does no harm
-        if entry != (entry_of(tweet) if tweet else None):
+        if not _is_same(entry, entry_of(tweet) if tweet else None):
             stale.append(id)
     return stale
 
@@ -98,7 +105,12 @@ def _find_stale_users(user_ids: Sequence[int]) -> list[int]:
     for id, blob in zip(user_ids, _fetch(map(user_key, user_ids)), strict=True):
         decode_user(cached, id, blob)
     actual_users = {id: author_json(user) for id, user in accounts.get_users(cached).items()}
-    return [id for id, json in cached.items() if json != actual_users.get(id)]
+    return [id for id, json in cached.items() if not _is_same(json, actual_users.get(id))]
+
+
+def _is_same(cached: Entry | bytes | None, actual: Entry | bytes | None) -> bool:
+    """Accepts a value from before midnight, whose signed URLs are still valid."""
+    return cached == actual or file_urls.is_same_but_for_the_day(repr(cached), repr(actual))
 
 
 def _find_stale_filters(viewer_ids: Sequence[int]) -> list[int]:

@@ -1,15 +1,15 @@
 """The keys and values of the cache.
 
-- `tweet.3:{entry_id}`: `T<author's id>|<quoted tweet's id>|<audience>|<checksum>\\n<JSON>` for a
+- `tweet.4:{entry_id}`: `T<author's id>|<quoted tweet's id>|<audience>|<checksum>\\n<JSON>` for a
   tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost; `-` for an
   entry that does not exist. The audience is empty if the tweet is unrestricted. Otherwise it is
   `f` (includes the followers) or `r` (recipients only), followed by `,<id>` for each recipient.
   A poll follows on a third line;
-- `user.3:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
+- `user.4:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
   suspended or has no account;
-- `marks.3:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
+- `marks.4:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
   `/<round>/` follows, then `a` for its author, and a digit for each chosen option;
-- `relations.3:{feed:{viewer_id}}`: a hash from user ids to flags for the viewer's relation: `f` if
+- `relations.4:{feed:{viewer_id}}`: a hash from user ids to flags for the viewer's relation: `f` if
   the viewer follows the user; `b` if either blocks the other; `m` if the viewer mutes the user,
   followed by any expiry as a Unix time; `w` if the viewer has muted words; `r` if the viewer hides
   the user's reposts; `-` for none of these.
@@ -39,7 +39,7 @@ from hydration.polls import Ballot
 from hydration.shapes import MARKS, serialize_author, serialize_facts, serialize_recipients
 from hydration.visibility import Audience, audience_of
 
-VERSION = 3
+VERSION = 4
 
 _GONE = b"-"
 _BOOL = (b"false", b"true")

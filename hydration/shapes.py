@@ -9,11 +9,12 @@ from typing import Any, ClassVar, get_args
 
 from rest_framework import serializers
 
+from common import file_urls
 from common.times import format_time
 from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
-from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES
+from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES, UNRESTRICTED
 from grpc_services.domain.link_previews import as_card
 from hydration.fields import (
     COUNT,
@@ -40,6 +41,7 @@ _PATH_HELP = "a path on this site; it may change"
 _MESSAGE_HELP = "only with the visibility `mentioned`"
 _SIGNED_IN_HELP = "only for a logged-in viewer"
 _DEFAULT_HELP = "the default for the author's new tweets, unless it is `everyone`"
+_IMAGE_URL = Kind(partial(file_urls.for_reader, is_public=True), serializers.CharField)
 
 
 # Users
@@ -49,7 +51,7 @@ AUTHOR = (
     Field("username", TEXT, "alice"),
     Field("display_name", TEXT, "Alice"),
     Field("locked", FLAG, False, "approves followers"),
-    Field("avatar_url", TEXT, None, _PATH_HELP, is_nullable=True),
+    Field("avatar_url", _IMAGE_URL, None, _PATH_HELP, is_nullable=True),
 )
 PROFILE_FIELD = (Field("name", TEXT, "pronouns"), Field("value", TEXT_OR_EMPTY, "she"))
 
@@ -60,7 +62,7 @@ class ProfileFieldSerializer(ShapeSerializer):
 
 USER = (
     *AUTHOR,
-    Field("header_url", TEXT, None, _PATH_HELP, is_nullable=True),
+    Field("header_url", _IMAGE_URL, None, _PATH_HELP, is_nullable=True),
     Field("bio", TEXT_OR_EMPTY, "Bakes bread, reads maps."),
     Field("website", TEXT_OR_EMPTY, "https://example.com"),
     Field("location", TEXT_OR_EMPTY, "Reykjavik"),
@@ -250,7 +252,7 @@ LINK_PREVIEW = (
     Field("host", TEXT, help_text="of `url`"),
     Field("title", TEXT),
     Field("description", TEXT_OR_EMPTY),
-    Field("image_url", TEXT, help_text=_PATH_HELP, is_nullable=True),
+    Field("image_url", _IMAGE_URL, help_text=_PATH_HELP, is_nullable=True),
     Field("width", COUNT, help_text="of the image, or 0"),
     Field("height", COUNT),
     Field("blurhash", TEXT_OR_EMPTY),
@@ -391,7 +393,10 @@ class TweetSerializer(ShapeSerializer):
 
 
 def serialize_facts(tweet: Tweet) -> Json:
-    return serialize_shape((*FACTS, *ORIGIN) if tweet.url else FACTS, tweet)
+    facts = serialize_shape((*FACTS, *ORIGIN) if tweet.url else FACTS, tweet)
+    if tweet.media and tweet.visibility in UNRESTRICTED:
+        facts["media"] = [attachment.serialize(is_public=True) for attachment in tweet.media]
+    return facts
 
 
 def serialize_recipients(message: Tweet) -> Json:

@@ -10,11 +10,6 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from grpc_services.domain.constants import FOLLOWERS, MENTIONED
-
-# Matches the uploads of restricted tweets.
-RESTRICTED = Q(visibility__in=(FOLLOWERS, MENTIONED))
-
 # The purpose and the owner of a link preview's image. Such an image does not count towards any
 # user's quota.
 LINK_PURPOSE, NO_OWNER = "link", 0
@@ -67,7 +62,7 @@ class Media(models.Model):
     alt = models.TextField("alt text", default="")
     focus_x = models.FloatField(default=0.0)
     focus_y = models.FloatField(default=0.0)
-    # The files' public names derive from these two (`media.names`).
+    # The files' permanent names derive from these two (`media.names`).
     secret = models.CharField(max_length=32, default=new_secret)
     generation = models.BigIntegerField(default=0)
 
@@ -123,7 +118,6 @@ class Media(models.Model):
             models.Index(
                 fields=("id",), condition=Q(claimed_at__isnull=False), name="media_claimed"
             ),
-            models.Index(fields=("user_id", "-id"), condition=RESTRICTED, name="media_restricted"),
             models.Index(
                 fields=("user_id",), condition=~Q(purpose="tweet"), name="media_of_profile"
             ),

@@ -1,16 +1,16 @@
-"""The public names of files: `<id>-<signature>.<extension>`.
+"""The permanent names of files: `<id>-<signature>.<extension>`.
 
 The signature derives from the row's secret and generation. So one UPDATE gives any number of
 uploads new names without moving any file, and an old name reveals nothing about the next name.
+Readers get a private file under a signed name instead: see `common.file_urls`.
 """
 
 import hmac
 from pathlib import PurePosixPath
 
+from common import file_urls
 from common.ids import parse_id
 from media.models import Media
-
-ROUTE = "media/files/"
 
 
 def name_of(media: Media, key: str) -> str:
@@ -19,17 +19,25 @@ def name_of(media: Media, key: str) -> str:
 
 
 def url_of(media: Media, key: str) -> str:
-    return f"/{ROUTE}{name_of(media, key)}"
+    return f"/{file_urls.ROUTE}{name_of(media, key)}"
 
 
 def find_id(name: str) -> int | None:
-    """Returns the id in a public name, or in the last part of a storage key."""
+    """Returns the id in a permanent or signed name, or in the last part of a storage key."""
     return parse_id(name.partition("-")[0])
 
 
 def find_key(media: Media, name: str) -> str | None:
-    """Returns the storage key of the file that has this name now."""
+    """Returns the storage key of the file that has this permanent name now."""
     for key in (media.preview_key, media.file_key):
         if name.isascii() and hmac.compare_digest(name, name_of(media, key)):
+            return key
+    return None
+
+
+def find_signed_key(media: Media, name: str) -> str | None:
+    """Returns the storage key of the file for which this signed name is valid now."""
+    for key in (media.preview_key, media.file_key):
+        if file_urls.is_valid(name, permanent_name=name_of(media, key)):
             return key
     return None

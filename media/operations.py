@@ -24,7 +24,11 @@ _PHOTO = Attachment(
     blurhash="00Ew7V",
     alt="A heron in the snow",
 )
-_EXAMPLE = {"media": _PHOTO.serialize() | {"state": "ready", "error": None}}
+_EXAMPLE = {
+    "media": _PHOTO.serialize()
+    | {"url": _PHOTO.url, "preview_url": _PHOTO.preview_url}
+    | {"state": "ready", "error": None}
+}
 _PREVIEW = LinkPreview(url="https://example.org/trains", host="example.org", title="Night trains")
 _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": None}
 

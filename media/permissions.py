@@ -40,8 +40,9 @@ def edit_alt_text_in_direct_message(*, is_under_block: bool) -> Decision:
 
 @Rule
 def load_file(*, knows_name: bool, state: str, is_hidden: bool) -> Decision:
-    """Allows anybody who knows a file's current name to load it, unless the upload is hidden.
+    """Allows anybody who knows a valid name of a file to load it, unless the upload is hidden.
 
-    The name is the credential, because browsers do not send an access token for an image.
+    The name is the credential, because browsers and apps do not send an access token for an image.
+    For a private file, only a signed name is valid, and it expires: see `common.file_urls`.
     """
     return (knows_name and state == State.READY and not is_hidden) or no_such("file")

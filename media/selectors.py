@@ -6,12 +6,14 @@ from typing import NamedTuple
 
 from django.db.models import QuerySet
 
+from common import file_urls
 from common.database.index_order import by_index
 from common.errors import no_such
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.own_data import Row, serialize_attachment
 from grpc_services.clients.versions import get_earlier_media
+from grpc_services.domain.constants import UNRESTRICTED
 from grpc_services.domain.link_previews import LinkPreview
 from grpc_services.own_data import Source, per_row
 from media import names, permissions
@@ -36,13 +38,23 @@ def get_own_upload(media_id: int, *, user_id: int) -> Media:
 
 
 def get_file(name: str) -> tuple[Media, str]:
-    """Returns the row and the storage key of a public name."""
+    """Returns the row and the storage key of a file's name, which is permanent or signed."""
     media = Media.objects.filter(id=names.find_id(name) or 0).first()
     if media is None:
         raise no_such("file")
-    key = names.find_key(media, name) or ""
+    key = names.find_key(media, name)
+    if key is None or _is_private(media):
+        key = names.find_signed_key(media, name)
     permissions.load_file.check(knows_name=bool(key), state=media.state, is_hidden=media.is_hidden)
-    return media, key
+    return media, key or ""
+
+
+def _is_private(media: Media) -> bool:
+    """Asks the tweets service if the upload may have been posted since the worker last checked."""
+    is_public = media.purpose != "tweet" or media.visibility in UNRESTRICTED
+    if not is_public and media.claimed_at:
+        is_public = find_uses([media])[media.id].visibility in UNRESTRICTED
+    return file_urls.is_private(is_public=is_public)
 
 
 def get_attachments(ids: Collection[int]) -> list[Attachment]:

@@ -1,6 +1,7 @@
 from django.urls import path
 
-from media import names, views
+from common.file_urls import ROUTE
+from media import views
 from operations.http import routes
 
-urlpatterns = [path(f"{names.ROUTE}<str:file_name>", views.FileView.as_view()), *routes("media")]
+urlpatterns = [path(f"{ROUTE}<str:file_name>", views.FileView.as_view()), *routes("media")]

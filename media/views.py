@@ -15,7 +15,7 @@ from media.models import Media
 from media.processing import CONTENT_TYPES
 
 _HEADERS = {
-    # Private, because a shared cache would go on serving the file after the name has changed.
+    # Private, because a shared cache would go on serving the file after its name has ended.
     "Cache-Control": "private, max-age=86400, immutable",
     "Cross-Origin-Resource-Policy": "cross-origin",  # for feed readers and third-party apps
     "Access-Control-Allow-Origin": "*",  # for web apps' canvases; this view ignores cookies

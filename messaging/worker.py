@@ -86,6 +86,8 @@ class Worker:
     handlers: Mapping[str, Handler]
     # These handlers replace those in `handlers` for messages that are delivered again.
     redelivery_handlers: Mapping[str, Handler] = field(default_factory=dict)
+    # An earlier release bound these routing keys. Messages that still wait are acknowledged.
+    retired_keys: Sequence[str] = ()
     batch: int = BATCH_SIZE
     # Whether a batch is handled type by type, in the order of `handlers` and not of the events.
     sorts_by_type: bool = False
@@ -100,6 +102,10 @@ class Worker:
         Raises `Unavailable` while a dependency is down, and `PartlyUnavailable` while only one of
         its nodes is. In both cases it is safe to handle all deliveries again.
         """
+        if self.retired_keys:
+            deliveries = [
+                delivery for delivery in deliveries if delivery.routing_key not in self.retired_keys
+            ]
         decoded_deliveries = self._read_all(deliveries)
         failures = _Failures(
             dead_tags={delivery.tag for delivery in deliveries}

@@ -19,6 +19,7 @@ from django.utils.text import format_lazy
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, gettext_noop, pgettext, pgettext_lazy
 
+from common import file_urls
 from common.admin import MAX_ROWS, LargeTableAdmin, format_admin_time
 from common.database.index_order import newest_of
 from common.errors import Unavailable
@@ -148,9 +149,14 @@ class TweetAdmin(ContentAdmin):
 
     @admin.display(description=gettext_lazy("Pictures"))
     def attachments(self, tweet: Tweet) -> str:
+        items = [attachment.serialize() for attachment in media.load(tweet.media)]
         thumbnails = (
-            (item.url, item.preview_url, item.alt or pgettext("kind of upload", item.kind))
-            for item in media.load(tweet.media)
+            (
+                item["url"],
+                item["preview_url"],
+                item["alt"] or pgettext("kind of upload", item["kind"]),
+            )
+            for item in items
         )
         return format_html_join(
             " ", '<a href="{}"><img src="{}" alt="{}" height="160"></a>', thumbnails
@@ -169,7 +175,8 @@ class TweetAdmin(ContentAdmin):
         text = format_html("{}: {}<br>{}", preview.host, preview.title, preview.description)
         if preview.image_url is None:
             return text
-        return format_html('{}<br><img src="{}" alt="" height="160">', text, preview.image_url)
+        image_url = file_urls.for_reader(preview.image_url, is_public=True)
+        return format_html('{}<br><img src="{}" alt="" height="160">', text, image_url)
 
     @admin.action(
         description=gettext_lazy("Remove the link previews of selected posts"),

@@ -35,7 +35,7 @@ from accounts.models import (
 from accounts.selectors.relations.domain_blocks import has_remote_people
 from common.database.transactions import PRUNE_BATCH_SIZE, atomic, prune
 from messaging import outbox
-from messaging.events import Event, FollowersRemoved, FollowsRemoved
+from messaging.events import FollowersRemoved
 
 # One transaction removes this many follows, and so locks this many users.
 BATCH_SIZE = 200
@@ -114,12 +114,7 @@ def _remove_follows(user_id: int, side: str, other_side: str, counter: str) -> b
         remaining.delete()
         # A drifted counter must not fall below zero.
         User.objects.filter(id__in=ids).update(**{counter: Greatest(F(counter) - 1, 0)})
-        if ids:
-            outbox.publish(_event(user_id, side, tuple(ids)), service="accounts")
+        if ids and side == "following_id":
+            event = FollowersRemoved(user_id=user_id, follower_ids=tuple(ids), at=timezone.now())
+            outbox.publish(event, service="accounts")
     return True
-
-
-def _event(user_id: int, side: str, other_ids: tuple[int, ...]) -> Event:
-    if side == "following_id":
-        return FollowersRemoved(user_id=user_id, follower_ids=other_ids, at=timezone.now())
-    return FollowsRemoved(user_id=user_id, following_ids=other_ids, at=timezone.now())

@@ -152,6 +152,4 @@ spec:
     - type: rabbitmq
       metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: media, mode: QueueLength, value: "1000"}
     - type: rabbitmq
-      metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: media_slices, mode: QueueLength, value: "100"}
-    - type: rabbitmq
       metadata: {hostFromEnv: RABBITMQ_URL, protocol: amqp, queueName: archives, mode: QueueLength, value: "1000"}

@@ -4,10 +4,12 @@ import re
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict
 from datetime import datetime
+from functools import partial
 from typing import NamedTuple
 
 from django.conf import settings
 
+from common import file_urls
 from common.fediverse.ids import tweet_uri, user_uri
 from common.text import html
 from common.times import format_time
@@ -16,7 +18,7 @@ from federation.models import Actor
 from federation.protocol import polls, quotes, uris
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import Tweet
-from grpc_services.domain.constants import MENTIONED, PUBLIC, UNLISTED
+from grpc_services.domain.constants import MENTIONED, PUBLIC, UNLISTED, UNRESTRICTED
 from hydration.shapes import Json
 
 _MEDIA_TYPES = {"jpg": "image/jpeg", "png": "image/png", "webp": "image/webp", "mp4": "video/mp4"}
@@ -80,7 +82,10 @@ def serialize_note(entry: SharedEntry) -> Json:
         "summary": _as_summary(tweet.content_warning) or None,
         "sensitive": tweet.sensitive or bool(tweet.content_warning),
         "content": content,
-        "attachment": [*map(_serialize_attachment, tweet.media)],
+        "attachment": [
+            _serialize_attachment(attachment, is_public=tweet.visibility in UNRESTRICTED)
+            for attachment in tweet.media
+        ],
         "tag": [
             *(_serialize_mention(entry, id) for id in mentioned_ids),
             *map(_serialize_hashtag, dict.fromkeys(tag.tag for tag in tweet.entities.hashtags)),
@@ -154,8 +159,9 @@ def _url_of(entry: SharedEntry, tweet_id: int) -> str:
     return entry.remote_uris.get(tweet_id) or f"{settings.SITE_URL}/t/{tweet_id}"
 
 
-def _serialize_attachment(attachment: Attachment) -> Json:
-    document = serialize_image(attachment.url) | {
+def _serialize_attachment(attachment: Attachment, *, is_public: bool) -> Json:
+    url_of = partial(file_urls.for_other_server, is_public=is_public)
+    document = serialize_image(url_of(attachment.url)) | {
         "type": "Document",
         "name": attachment.alt or None,
         "blurhash": attachment.blurhash or None,
@@ -164,7 +170,7 @@ def _serialize_attachment(attachment: Attachment) -> Json:
         "height": attachment.height,
     }
     if attachment.kind != "image":
-        document["icon"] = serialize_image(attachment.preview_url)
+        document["icon"] = serialize_image(url_of(attachment.preview_url))
     return document
 
 

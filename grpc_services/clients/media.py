@@ -24,6 +24,7 @@ from typing import Any, Literal
 
 import orjson
 
+from common import file_urls
 from common.limits import media
 from grpc_services.channels import channel
 from grpc_services.clients.calls import call, call_batches
@@ -42,7 +43,7 @@ class Attachment:
     id: int
     version: int = 0  # grows with each change
     kind: str  # image, gif or video; the file of a gif is a video without sound
-    url: str  # a path on this site
+    url: str  # the permanent path on this site; `serialize` gives the one for readers
     preview_url: str  # always an image
     width: int
     height: int
@@ -52,13 +53,13 @@ class Attachment:
     focus_y: float = 0.0  # from -1 (bottom) to 1 (top)
     duration: float | None = None  # seconds; None for an image
 
-    def serialize(self) -> dict[str, Any]:
-        """Returns the API's JSON."""
+    def serialize(self, *, is_public: bool = False) -> dict[str, Any]:
+        """Returns the API's JSON. Its URLs expire, unless the upload is in a post for everybody."""
         return {
             "id": str(self.id),
             "kind": self.kind,
-            "url": self.url,
-            "preview_url": self.preview_url,
+            "url": file_urls.for_reader(self.url, is_public=is_public),
+            "preview_url": file_urls.for_reader(self.preview_url, is_public=is_public),
             "width": self.width,
             "height": self.height,
             "blurhash": self.blurhash,

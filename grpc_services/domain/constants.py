@@ -51,6 +51,7 @@ POLICY_CHOICES: dict[str, tuple[str, ...]] = {
 Visibility = Literal["public", "unlisted", "followers", "mentioned"]
 PUBLIC: Visibility = "public"
 UNLISTED: Visibility = "unlisted"
+UNRESTRICTED = (PUBLIC, UNLISTED)  # everybody who may read the site may read such a tweet
 FOLLOWERS: Visibility = "followers"
 MENTIONED: Visibility = "mentioned"
 VISIBILITIES: tuple[Visibility, ...] = get_args(Visibility)

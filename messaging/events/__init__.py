@@ -29,7 +29,6 @@ from messaging.events.slices import (
     PullEnded,
     RemainsSliced,
     RemovalSliced,
-    RenamingSliced,
     RestorationDeferred,
 )
 from messaging.events.tweets import (
@@ -67,7 +66,6 @@ from messaging.events.users import (
     FollowersRemoved,
     FollowRefused,
     FollowRequested,
-    FollowsRemoved,
     ModerationDecided,
     ModerationRequested,
     ReportForwarded,

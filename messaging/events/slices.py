@@ -169,17 +169,6 @@ class RestorationDeferred(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
-class RenamingSliced(Event):
-    """Tells the media service to give new file names to more of an author's uploads, if needed."""
-
-    routing_key = "media.renaming_sliced"
-    user_id: int
-    other_ids: tuple[int, ...] = ()  # the other party of each block; empty for a lost follower
-    before_id: int  # uploads with this id or greater are done
-    at: datetime
-
-
-@dataclass(frozen=True, kw_only=True)
 class BroadcastSliced(Event):
     """Tells the notifications service to notify these members of a moderator's tweet."""
 

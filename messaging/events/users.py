@@ -149,16 +149,6 @@ class FollowersRemoved(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
-class FollowsRemoved(Event):
-    """A deleted account no longer follows these users."""
-
-    routing_key = "user.follows_removed"
-    user_id: int
-    following_ids: tuple[int, ...]
-    at: datetime
-
-
-@dataclass(frozen=True, kw_only=True)
 class UserFollowed(Event):
     routing_key = "user.followed"
     follower_id: int

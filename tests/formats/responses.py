@@ -17,6 +17,7 @@ _MESSAGE_COUNTS = {2: {"alice": 1}, 3: {"alice": 3, "bob": 1}}
 _POLL_SEARCH_PATH = "/search?q=kaffee"
 # In format 4, the Mastodon API's edit history showed the newest alt text in every version.
 _FIRST_DESCRIPTION = (".body[0].media_attachments[0].description", "A stork", "A crane")
+_FILE_URL = re.compile(r"/media/files/(?P<id>[0-9]+)-(?P<day>[0-9]+-)?[\w-]+\.\w+$")
 _APP_TIMELINE = re.compile(r"/api/v1/timelines/(home|list)")
 # Up to format 6, a quote's content in the Mastodon API did not begin with this line.
 _QUOTE_LINE = re.compile(r'^<p class="quote-inline">RE: <a [^>]+>[^<]+</a></p>')
@@ -33,11 +34,26 @@ def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]
     before = [_without_messages(site, old, _MESSAGE_COUNTS.get(format, {})) for old in before]
     if format == 4:
         before = [correct_notifications(site, correct_statuses(old, format)) for old in before]
-    return [
-        f"{old.name} {old.path} {loss}"
-        for old in before
-        for loss in _compare(_by_post(old), _by_post(_read_again(site, old, format)))
-    ]
+    losses = []
+    signed_urls: dict[str, str] = {}
+    for old in before:  # files are read last, and a private file under its new URL
+        new = _read_again(site, old._replace(path=signed_urls.get(old.path, old.path)), format)
+        new = new._replace(path=old.path)
+        for path, old_value, new_value in _compare(_by_post(old), _by_post(new)):
+            if urls := _find_signed_url(old_value, new_value):
+                signed_urls[urls[0]] = urls[1]
+            elif not _is_correction(path, old_value, new_value):
+                losses.append(f"{old.name} {old.path} {path}: {old_value!r} became {new_value!r}")
+    return losses
+
+
+def _find_signed_url(old: Any, new: Any) -> tuple[str, str] | None:
+    """Returns both paths if they name one upload. Up to format 7, no file had a signed URL."""
+    old_url, new_url = _FILE_URL.search(str(old)), _FILE_URL.search(str(new))
+    if old_url and new_url and new_url["day"] and old_url["id"] == new_url["id"]:
+        is_only_change = str(old).replace(old_url[0], new_url[0]) == new
+        return (old_url[0], new_url[0]) if is_only_change else None
+    return None
 
 
 def _by_post(read: Read) -> dict[str, Any]:
@@ -78,7 +94,7 @@ def _without_messages(site: Site, old: Read, message_counts: Mapping[str, int]) 
     return old._replace(body=json.loads(json.dumps(old.body), object_hook=correct))
 
 
-def _compare(old: Any, new: Any, path: str = "") -> Iterator[str]:
+def _compare(old: Any, new: Any, path: str = "") -> Iterator[tuple[str, Any, Any]]:
     """Yields the differences. Ignores new fields, error messages, and scores, which decay."""
     if isinstance(old, dict) and isinstance(new, dict):
         for key in old.keys() - {"score"} - ({"message"} if "code" in old else set()):
@@ -86,8 +102,8 @@ def _compare(old: Any, new: Any, path: str = "") -> Iterator[str]:
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         for number, (old_item, new_item) in enumerate(zip(old, new, strict=True)):
             yield from _compare(old_item, new_item, f"{path}[{number}]")
-    elif old != new and not _is_correction(path, old, new):
-        yield f"{path}: {old!r} became {new!r}"
+    elif old != new:
+        yield path, old, new
 
 
 def _is_correction(path: str, old: Any, new: Any) -> bool:

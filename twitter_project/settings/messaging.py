@@ -32,7 +32,6 @@ WORKERS = {
     "search.previews": "search.handlers.PREVIEWS",
     "notifications": "notifications.handlers.WORKER",
     "media": "media.handlers.WORKER",
-    "media.slices": "media.handlers.SLICES",
     "moderation": "moderation.handlers.WORKER",
     "archives": "archives.handlers.WORKER",
     "live": "live.handlers.WORKER",

@@ -1,4 +1,4 @@
-from media.handlers import SLICES, WORKER
+from media.handlers import WORKER
 from messaging.worker_command import WorkerCommand
 
 
@@ -7,4 +7,4 @@ class Command(WorkerCommand):
         "Runs media's worker until SIGTERM or Ctrl-C: it takes the pictures of deleted tweets out "
         "of reach, encodes videos, and deletes unused uploads. It runs exports and imports, too."
     )
-    workers = (WORKER, SLICES)
+    workers = (WORKER,)

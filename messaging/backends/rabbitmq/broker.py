@@ -19,6 +19,7 @@ from messaging.backends.rabbitmq.queues import (
     ReceivedMessage,
     acknowledge,
     declare_queue,
+    delete_retired_queues,
     get_messages,
 )
 from messaging.broker import EXCHANGE, Message, dead_queue
@@ -59,6 +60,7 @@ class RabbitMQBroker:
                 channel.exchange_declare(EXCHANGE, exchange_type="topic", durable=True)
                 for worker in workers:
                     declare_queue(channel, worker)
+                delete_retired_queues(channel)
         except AMQPError as error:
             raise Unavailable(f"RabbitMQ: {reason(error)}") from error
 

@@ -16,6 +16,7 @@ MAX_LENGTH = 1_000_000
 MAX_DEAD_LETTERS = 100_000
 # Messages that are set aside return to their queue after this time.
 ASIDE_SECONDS = 2.0
+_RETIRED_QUEUES = ("media_slices",)  # up to data format 7
 
 # pika's method frame, properties and body.
 type ReceivedMessage = tuple[Any, BasicProperties, bytes]
@@ -36,6 +37,15 @@ def declare_queue(channel: BlockingChannel, worker: Worker) -> None:
         channel.queue_declare(name, durable=True, arguments={"x-queue-type": "quorum", **arguments})
     for routing_key in worker.bindings:
         channel.queue_bind(worker.queue, EXCHANGE, routing_key)
+    for routing_key in worker.retired_keys:
+        channel.queue_unbind(worker.queue, EXCHANGE, routing_key)
+
+
+def delete_retired_queues(channel: BlockingChannel) -> None:
+    """Deletes the queues whose work is no longer needed, with the messages that still wait."""
+    for queue in _RETIRED_QUEUES:
+        for name in (aside_queue(queue), queue, dead_queue(queue)):
+            channel.queue_delete(name)
 
 
 def _dead_letter_arguments(queue: str) -> dict[str, Any]:

@@ -29,7 +29,7 @@ def _storage(request: pytest.FixtureRequest) -> None:
 
 @pytest.fixture
 def url(alice: User) -> str:
-    picture = make_image(alice.id)
+    picture = make_image(alice.id, holder_id=1, visibility="public")
     return names.url_of(picture, picture.file_key)
 
 

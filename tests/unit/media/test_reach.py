@@ -1,4 +1,4 @@
-"""An address ends when somebody loses the right to see its picture."""
+"""An address ends when its picture is deleted or hidden."""
 
 from typing import Any
 
@@ -10,9 +10,8 @@ from rest_framework.test import APIClient
 from accounts import services as accounts
 from accounts.models import User
 from media import handlers
-from media.services import claims, pruning, url_rotation
+from media.services import claims, pruning
 from messaging.events import TweetDeleted, UserSuspended
-from messaging.models import OutboxEvent
 from tests.support.features.uploads import (
     loads,
     make_image,
@@ -53,37 +52,6 @@ def test_deleting_a_tweet_ends_its_addresses_alone(
     drain()
     assert loads(url_of(other))
     assert loads(url_of(reread(author, again)))
-
-
-@pytest.mark.parametrize(
-    ("loss", "renamed"),
-    [
-        ("unfollow", {"followers"}),
-        ("block", {"followers", "mentioned"}),
-        ("blocked", {"followers", "mentioned"}),
-        ("edit", {"followers", "mentioned"}),
-    ],
-)
-def test_a_lost_reader_renames_pictures_that_are_not_for_everyone(
-    author: APIClient, alice: User, bob: User, drain: Drain, loss: str, renamed: set[str]
-) -> None:
-    accounts.follow(follower_id=bob.id, following_id=alice.id)
-    tweets = [
-        post_image(author, make_image(alice.id), content="@bob", visibility=visibility)
-        for visibility in ("public", "followers", "mentioned")
-    ]
-    if loss == "unfollow":
-        accounts.unfollow(follower_id=bob.id, following_id=alice.id)
-    elif loss == "block":
-        accounts.block(user_id=alice.id, target_id=bob.id)
-    elif loss == "blocked":
-        accounts.block(user_id=bob.id, target_id=alice.id)
-    else:
-        for tweet in tweets:
-            author.patch(f"/tweet/{tweet['id']}", {"content": "nobody"})
-    drain()
-    assert {one["visibility"] for one in tweets if not loads(url_of(one))} == renamed
-    assert all(loads(url_of(reread(author, one))) for one in tweets)
 
 
 @pytest.mark.core
@@ -147,63 +115,6 @@ def test_only_staff_with_the_permission_see_hidden_files(staff: Client, alice: U
     assert staff.head(address).status_code == 403
 
 
-@pytest.mark.parametrize("is_blocker", [True, False])
-def test_a_block_renames_only_what_a_stranger_could_see(
-    author: APIClient,
-    alice: User,
-    bob: User,
-    carol: User,
-    drain: Drain,
-    monkeypatch: pytest.MonkeyPatch,
-    is_blocker: bool,
-) -> None:
-    monkeypatch.setattr(url_rotation, "BATCH_SIZE", 2)
-    tweets = [
-        post_image(author, make_image(alice.id), content=content, visibility=visibility)
-        for content in ("@bob", "@carol", "nobody")
-        for visibility in ("followers", "mentioned")
-    ]
-    claims.confirm_claims()
-    user, target = (bob, alice) if is_blocker else (alice, bob)
-    accounts.block(user_id=user.id, target_id=target.id)
-    drain()
-    assert [loads(url_of(one)) for one in tweets] == [False, False, True, True, True, True]
-
-
-def test_blocks_of_one_batch_share_a_pass_over_the_pictures(
-    author: APIClient,
-    alice: User,
-    bob: User,
-    carol: User,
-    drain: Drain,
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    monkeypatch.setattr(url_rotation, "BATCH_SIZE", 2)
-    tweets = [
-        post_image(author, make_image(alice.id), content=content, visibility="followers")
-        for content in ("@bob", "nobody", "@carol")
-    ]
-    claims.confirm_claims()
-    for target in (bob, carol):
-        accounts.block(user_id=alice.id, target_id=target.id)
-    drain()
-
-    assert [loads(url_of(one)) for one in tweets] == [False, True, False]
-    assert OutboxEvent.objects.filter(routing_key="media.renaming_sliced").count() == 1
-
-
-def test_a_lost_follower_renames_the_pictures_of_every_slice(
-    author: APIClient, alice: User, bob: User, drain: Drain, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(url_rotation, "BATCH_SIZE", 2)
-    accounts.follow(follower_id=bob.id, following_id=alice.id)
-    tweets = [post_image(author, make_image(alice.id), visibility="followers") for _ in range(5)]
-    accounts.unfollow(follower_id=bob.id, following_id=alice.id)
-    drain()
-    assert not any(loads(url_of(one)) for one in tweets)
-    assert all(loads(url_of(reread(author, one))) for one in tweets)
-
-
 def test_deleting_another_tweet_keeps_the_address_of_an_older_upload(author, alice, drain):
     picture = make_image(alice.id)
     other = author.post("/tweet", {"content": "between"}).json()["tweet"]
@@ -213,16 +124,3 @@ def test_deleting_another_tweet_keeps_the_address_of_an_older_upload(author, ali
     drain()
 
     assert loads(url_of(tweet))
-
-
-@pytest.mark.parametrize("leave", [accounts.delete_user, accounts.suspend])
-def test_a_follower_who_leaves_the_site_loses_the_addresses(author, alice, bob, drain, leave):
-    accounts.follow(follower_id=bob.id, following_id=alice.id)
-    public = post_image(author, make_image(alice.id))
-    restricted = post_image(author, make_image(alice.id), visibility="followers")
-
-    leave(user_id=bob.id)
-    drain()
-
-    assert (loads(url_of(public)), loads(url_of(restricted))) == (True, False)
-    assert loads(url_of(reread(author, restricted)))

@@ -32,7 +32,6 @@ def test_list_shows_the_number_of_each_queue(dead_letter, capsys):
         "general_tweets\t1",
         "live\t1",
         "media\t1",
-        "media_slices\t0",
         "moderation\t0",
         "archives\t0",
         "notifications\t1",

@@ -117,7 +117,6 @@ def test_every_bound_queue_gets_the_event(db, empty_queues):
     assert {w.queue: broker().depth(w.queue) for w in workers().values()} == {
         "feed_slices": 0,
         "feed_bulk": 0,
-        "media_slices": 0,
         "general_tweets": 2,
         "notifications": 2,
         "live": 2,

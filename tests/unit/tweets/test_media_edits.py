@@ -121,24 +121,13 @@ def test_search_and_the_media_tab_follow_the_edit(author: Person, drain: Drain) 
     assert find() == {gaining}
 
 
-@pytest.mark.parametrize("loss", ["unfollow", "block", "mention", "deletion"])
-def test_a_removed_picture_gets_a_new_url_when_a_reader_loses_it(
-    loss: str, author: Person, bob: User, drain: Drain
-) -> None:
-    reader = Person(bob)
-    reader.follow(author)
-    visibility = "followers" if loss == "unfollow" else "mentioned"
-    id, _ = post_and_remove(author, "@bob look", visibility=visibility)
+def test_a_removed_picture_loses_its_url_with_its_tweet(author: Person, drain: Drain) -> None:
+    id, _ = post_and_remove(author, "look", visibility="followers")
     drain()
-    _, [url] = history(reader, id, "url")
+    _, [url] = history(author, id, "url")
     assert loads(url)
 
-    {
-        "unfollow": lambda: reader.unfollow(author),
-        "block": lambda: author.block(reader),
-        "mention": lambda: author.edit(id, "look"),
-        "deletion": lambda: author.delete(id),
-    }[loss]()
+    author.delete(id)
     drain()
 
     assert not loads(url)

@@ -8,7 +8,7 @@ function watchVideos() {
   if (videos.length) import("./videos.js").then(({ observer }) => videos.forEach((video) => observer.observe(video)), () => {});
 }
 
-// Media get new URLs when a reader loses access to their tweet. Other readers reload the card once.
+// The URL of a private file expires while its page stays open. The card is then reloaded once.
 export function reloadCard(element, url) {
   const id = element.closest(".tweet")?.dataset.id;
   if (!id || failedUrls.has(url)) return;
