@@ -148,7 +148,7 @@ class PageData:
         return find_mentioned(tweet.json + quoted.json if quoted else tweet.json)
 
     def assemble(self, entry_id: int, entry: Entry, tweet: Entry) -> HydratedTweet:
-        """Builds the tweet's JSON. Users that could not be loaded during an outage are null."""
+        """Builds the tweet's JSON. The viewer's own profile may be null during an outage."""
         people = self.people
         mark = MARK_JSON[self.marks[tweet.tweet_id]]
         json = b'%b,"author":%b%b' % (self._with_poll(tweet), people.json_of(tweet.user_id), mark)

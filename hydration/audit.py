@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import batched
-from typing import Any
+from typing import Any, Literal
 
 from django.utils import timezone
 
@@ -12,7 +12,7 @@ from common.ids import parse_id
 from common.redis.client import redis_client
 from common.redis.commands import reply_or_none, run_all
 from common.redis.lanes import Command
-from grpc_services.clients import accounts, tweets
+from grpc_services.clients import accounts, contacts, tweets
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.filters import get_filters
 from hydration.codec import (
@@ -33,9 +33,10 @@ from hydration.codec import (
 )
 from hydration.filter_codec import decode_words, filters_key, words_of
 from hydration.polls import find_ballot
+from hydration.unsearchable import HIDING_KEY, read_cached
 
 _SCAN_BATCH_SIZE = 500
-_KINDS = ("tweet", "user", "marks", "relations", "filters")
+_KINDS = ("tweet", "user", "marks", "relations", "filters", "unsearchable")
 
 
 def iter_cached() -> Iterator[list[str]]:
@@ -43,7 +44,11 @@ def iter_cached() -> Iterator[list[str]]:
     for kind in _KINDS:
         names = redis_client().scan_iter(match=f"{kind}.{VERSION}:*", count=_SCAN_BATCH_SIZE)
         for batch in batched(names, _SCAN_BATCH_SIZE):
-            yield [name.decode() for name in batch if _owner(name.decode())]
+            yield [
+                name.decode()
+                for name in batch
+                if _owner(name.decode()) or name == HIDING_KEY.encode()
+            ]
 
 
 def find_stale(names: Sequence[str]) -> list[tuple[str, int]]:
@@ -62,6 +67,10 @@ def find_stale(names: Sequence[str]) -> list[tuple[str, int]]:
         stale += [(marks_key(viewer_id), id) for id in _find_stale_marks(viewer_id)]
     for viewer_id in owners["relations"]:
         stale += [(relations_key(viewer_id), id) for id in _find_stale_relations(viewer_id)]
+        if _is_stale_list(viewer_id, "blocked_ids"):
+            stale.append((relations_key(viewer_id), 0))
+    if owners["unsearchable"] and _is_stale_list(0, "hiding_ids"):
+        stale.append((HIDING_KEY, 0))
     return stale
 
 
@@ -146,6 +155,16 @@ def _find_stale_relations(viewer_id: int) -> list[int]:
     ids = {id for id in cached if encode_relation(cached[id]) != encode_relation(actual[id])}
     # Nothing invalidates the relation to a deleted account, whose tweets are hidden anyway.
     return sorted(ids - accounts.find_deleted(ids))
+
+
+def _is_stale_list(viewer_id: int, name: Literal["hiding_ids", "blocked_ids"]) -> bool:
+    """Checks one of the lists of `hydration.unsearchable`. A deleted account does no harm there."""
+    index = 0 if name == "hiding_ids" else 1
+    cached = read_cached(viewer_id)[index]
+    if cached is None:
+        return False
+    actual = contacts.get_unsearchable(viewer_id)[index]
+    return cached - accounts.find_deleted(cached - actual) != actual
 
 
 def _without_ended_mute(relation: Relation) -> Relation:

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 import orjson
 
-from common.errors import OUTAGES, Unavailable
+from common.errors import OUTAGES
 from common.memoizing import memoize_small
 from common.observability.metrics import FRAGMENTS_MISSED
 from common.redis.commands import reply_or_none, run_all
@@ -70,8 +70,8 @@ def apply_filters(
 ) -> list[HydratedTweet]:
     """Leaves out the tweets that a filter hides, and folds those that a filter warns of.
 
-    Without `may_hide` all matching tweets are only folded. While the accounts service is down, only
-    cached filters apply.
+    Without `may_hide` all matching tweets are only folded. Raises `Unavailable` if the accounts
+    service is down and the viewer's filters aren't cached.
     """
     if viewer_id is None or not any(tweet.may_be_filtered for tweet in tweets):
         return tweets
@@ -114,10 +114,7 @@ def _load_words(viewer_id: int) -> Sequence[MutedWord]:
         lease = take_lease([key])
 
     FRAGMENTS_MISSED.labels("filters").inc()
-    try:
-        words = words_of(get_filters([viewer_id])[viewer_id])
-    except Unavailable:
-        return ()
+    words = words_of(get_filters([viewer_id])[viewer_id])
     fill(lease, {key: encode_words(words)})
     return words
 

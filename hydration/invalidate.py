@@ -14,6 +14,7 @@ from common.redis.commands import run, run_all
 from common.redis.lanes import Command
 from hydration.codec import marks_key, relations_key, tweet_key, user_key
 from hydration.filter_codec import filters_key
+from hydration.unsearchable import BLOCKS_FIELD, HIDING_KEY
 
 # How long `withhold_user` blocks caching. It is longer than any transaction.
 _WITHHELD_SECONDS = 60
@@ -39,6 +40,8 @@ def drop(change: Change) -> None:
     """Deletes the stale values immediately. An outage raises, so that the event is retried."""
     commands: list[Command] = [("UNLINK", tweet_key(id)) for id in change.entries]
     commands += [("UNLINK", user_key(id)) for id in change.users]
+    if change.users:
+        commands.append(("UNLINK", HIDING_KEY))
     if change.viewer is not None and change.entries:
         commands.append(("HDEL", marks_key(change.viewer), *change.entries))
     if change.marks_of is not None:
@@ -47,7 +50,8 @@ def drop(change: Change) -> None:
         commands += [("UNLINK", filters_key(user_id)), ("UNLINK", relations_key(user_id))]
     commands += [("UNLINK", relations_key(id)) for id in change.relations_of]
     for first, second in change.relations:
-        commands += [("HDEL", relations_key(first), second), ("HDEL", relations_key(second), first)]
+        commands.append(("HDEL", relations_key(first), second, BLOCKS_FIELD))
+        commands.append(("HDEL", relations_key(second), first, BLOCKS_FIELD))
     run_all(commands)
 
 

@@ -29,7 +29,7 @@ def serialize_people(user_ids: Sequence[int], *, viewer_id: int | None) -> list[
 
 def serialize_authors(user_ids: Sequence[int], *, viewer_id: int | None) -> list[Json]:
     """Works like `serialize_people`, but returns the short form of an author, from the cache."""
-    people = load_people(user_ids, viewer_id=viewer_id, needs_all=True)
+    people = load_people(user_ids, viewer_id=viewer_id)
     return [
         orjson.loads(people.json_of(id)) for id in user_ids if people.may_see(None, author_id=id)
     ]

@@ -54,8 +54,8 @@ def load(
 ) -> list[HydratedTweet]:
     """Returns the entries that exist, in the order given.
 
-    Raises `Unavailable` if the tweets service is down and an entry isn't cached. While the accounts
-    service is down, authors who aren't cached are null.
+    Raises `Unavailable` if the tweets or accounts service is down and a value isn't cached. Only
+    the viewer's own profile may be missing, and is null then.
     """
     if not entry_ids:
         return []
@@ -91,12 +91,12 @@ def read_shared_data(entry_ids: Sequence[int]) -> PageData:
 
     Raises `Unavailable` if the tweets or accounts service is down and a value isn't cached.
     """
-    reader = _Reader(None, needs_people=True)
+    reader = _Reader(None)
     try:
         rows = rows_of(fragments.fetch(entry_ids, viewer_id=None))
     except OUTAGES as error:
         log.warning("the cache is down: %s", error)
-        reader = _Reader(None, is_cacheable=False, needs_people=True)
+        reader = _Reader(None, is_cacheable=False)
     else:
         for entry_id, row in zip(entry_ids, rows, strict=True):
             reader.page.add(entry_id, CachedEntry._make(row))
@@ -132,16 +132,23 @@ def is_visible(tweet: Tweet, *, viewer_id: int | None) -> bool:
     return people.may_see(audience_of(tweet), author_id=tweet.user_id, reposter_id=reposter_id)
 
 
-def load_people(
-    user_ids: Collection[int], *, viewer_id: int | None, needs_all: bool = False
-) -> People:
+def load_people(user_ids: Collection[int], *, viewer_id: int | None) -> People:
     """Loads the users, and the viewer's relations to them.
 
-    While the accounts service is down, it leaves out users who aren't cached, or raises with
-    `needs_all`.
+    Raises `Unavailable` if the accounts service is down and a value isn't cached.
     """
-    reader = _Reader(viewer_id, needs_people=needs_all)
+    reader = _Reader(viewer_id)
     reader.read_people(user_ids)
+    return reader.page.people
+
+
+def load_if_available(user_ids: Collection[int], *, viewer_id: int | None = None) -> People:
+    """Loads users who decide nobody's access: the author of a new tweet, or mentioned users.
+
+    While the accounts service is down, it leaves out those who aren't cached.
+    """
+    reader = _Reader(viewer_id)
+    reader.read_people((), optional_ids=user_ids)
     return reader.page.people
 
 
@@ -153,13 +160,11 @@ class _Reader:
         viewer_id: int | None,
         *,
         is_cacheable: bool = True,
-        needs_people: bool = False,
         get_tweets: GetTweets | None = None,
         people: People | None = None,
     ) -> None:
         self._viewer_id = viewer_id
         self._is_cacheable = is_cacheable  # False after Redis failed to respond
-        self._needs_people = needs_people  # raise instead of returning null authors
         self._get_tweets = get_tweets or tweets.get_tweets
         self.page = PageData(people or People(viewer_id))
         if viewer_id is not None:
@@ -186,7 +191,9 @@ class _Reader:
             pairs = list(page.pairs(entry_ids))
         user_ids = {id for _, *pair in pairs for id in page.user_ids_of(*pair)}
         user_ids.update(id for *_, tweet in pairs for id in tweet.message_recipient_ids or ())
-        self.read_people(user_ids, [id for *_, tweet in pairs for id in page.mentioned_in(tweet)])
+        optional_ids = {id for *_, tweet in pairs for id in page.mentioned_in(tweet)}
+        own_ids = user_ids & {self._viewer_id}
+        self.read_people(user_ids - own_ids, optional_ids=optional_ids | own_ids)
         return [page.assemble(*pair) for pair in pairs]
 
     def _read_tweets(self, missing_ids: Collection[int]) -> None:
@@ -235,13 +242,15 @@ class _Reader:
         mark, ballot = self.page.marks[tweet_id], self.page.ballots.get(tweet_id)
         return with_ballot(mark, ballot) if ballot else mark
 
-    def read_people(self, user_ids: Collection[int], mentioned_ids: Collection[int] = ()) -> None:
+    def read_people(self, user_ids: Collection[int], *, optional_ids: Collection[int] = ()) -> None:
         """Loads the users and the viewer's relations to them.
 
-        It tries the cache first, because an author may be cached even if the tweet was not.
+        It tries the cache first, because an author may be cached even if the tweet was not. It
+        raises if a user or a relation stays unknown, because what cannot be checked is not shown.
+        Leaving their tweets out would make a gap that nobody notices.
         """
         users, relations = self.page.people.users, self.page.people.relations
-        unknown_ids = [id for id in dict.fromkeys([*user_ids, *mentioned_ids]) if id not in users]
+        unknown_ids = [id for id in dict.fromkeys([*user_ids, *optional_ids]) if id not in users]
         relation_ids = [id for id in user_ids if self._lacks_relation(id)]
         if (unknown_ids or relation_ids) and self._is_cacheable:
             try:
@@ -257,7 +266,11 @@ class _Reader:
                 for id, code in zip(relation_ids, codes, strict=True):
                     if relation := decode_relation(code or b""):
                         relations[id] = relation
-        self._fetch_users([id for id in unknown_ids if id not in users])
+        try:
+            self._fetch_users([id for id in unknown_ids if id not in users])
+        except Unavailable:
+            if not users.keys() >= set(user_ids):
+                raise
         self._fetch_relations([id for id in relation_ids if id not in relations])
 
     def _lacks_relation(self, user_id: int) -> bool:
@@ -268,12 +281,7 @@ class _Reader:
             return
         FRAGMENTS_MISSED.labels("user").inc(len(missing_ids))
         lease = take_lease(map(user_key, missing_ids)) if self._is_cacheable else None
-        try:
-            users = accounts.get_users(missing_ids)
-        except Unavailable:
-            if self._needs_people:
-                raise
-            return  # the tweets are shown with a null author
+        users = accounts.get_users(missing_ids)
         values = {}
         for user_id in missing_ids:
             user = users.get(user_id)
@@ -287,12 +295,7 @@ class _Reader:
         FRAGMENTS_MISSED.labels("relation").inc(len(missing_ids))
         relations_hash = HashFields(relations_key(self._viewer_id), missing_ids)
         lease = take_lease((), [relations_hash]) if self._is_cacheable else None
-        try:
-            relations = accounts.get_relations(viewer_id=self._viewer_id, user_ids=missing_ids)
-        except Unavailable:
-            if self._needs_people:
-                raise
-            return  # `hydration.visibility` explains the rules for unknown relations
+        relations = accounts.get_relations(viewer_id=self._viewer_id, user_ids=missing_ids)
         self.page.people.relations.update(relations)
         if relations[missing_ids[0]].has_remote_viewer:
             return  # a block of a domain concerns too many such viewers to invalidate them at once

@@ -343,7 +343,13 @@ QUOTED = (
     *FACTS,
     *ORIGIN,
     Field("poll", Kind(None, PollSerializer), None, is_nullable=True),
-    Field("author", _AUTHOR, AUTHOR_EXAMPLE, "null while accounts is down", is_nullable=True),
+    Field(
+        "author",
+        _AUTHOR,
+        AUTHOR_EXAMPLE,
+        "may be null in your own tweets while accounts is down",
+        is_nullable=True,
+    ),
     *MARKS,
 )
 

@@ -1,8 +1,8 @@
 """Decides who may see a tweet, and which tweets a viewer's timelines leave out.
 
 All code that shows tweets uses `People`. The rules do not perform I/O, so callers load the users
-and relations first. While the accounts service is down, these may be unknown. Unrestricted tweets
-are then still shown, and restricted tweets are shown only to their author and recipients.
+and relations first. `hydration.read` raises `Unavailable` if it cannot load one of them, so no rule
+is applied to an unknown author or relation.
 """
 
 import math

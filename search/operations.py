@@ -49,8 +49,7 @@ def search(
     Results are ordered by relevance and freshness. They are ordered by time with `sort=newest`, or
     if the query has only operators. Paging by `cursor` does not repeat tweets when new tweets
     arrive. When ordering by relevance, a cursor expires after two minutes. Counters are null while
-    the tweets service is down, and authors are null while the accounts service is down. A query
-    beyond the limits on terms and brackets gets a 422.
+    the tweets service is down. A query beyond the limits on terms and brackets gets a 422.
     """
     if offset + limit > RESULT_WINDOW:
         # Only programs get this error.
@@ -75,6 +74,8 @@ def search(
     }
     if partial == "true":
         metadata["partial"] = page.is_partial
+    if page.has_muted_hits:
+        metadata["has_muted_hits"] = True
     if unknown_operators := find_unknown_operators(q):
         metadata["unknown_operators"] = unknown_operators
     return b'{"query":%b,"results":[%b],%b' % (

@@ -14,6 +14,7 @@ from common.ids import possible_tweet_ids
 from common.times import to_ms
 from grpc_services.clients import accounts, tag_follows, tweets
 from hydration.read import load_people
+from hydration.unsearchable import load_unsearchable_ids
 from search.parsing.aliases import expand_aliases
 from search.parsing.expressions import Choice, Node, iter_terms, parse_expression
 from search.parsing.operators import Term
@@ -30,9 +31,18 @@ _SINGLE_VALUE_OPERATORS = ("from", "to", "lang")
 def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = UTC) -> Query:
     """Returns the query for a viewer's text. Days begin at midnight in `zone`.
 
-    Raises `Invalid` beyond the limits, and `Unavailable` if an operator needs a service that is
-    down.
+    It matches no tweet of an author who has a block with the viewer or hides from searches, because
+    the number of hits would reveal their words. Raises `Invalid` beyond the limits, and
+    `Unavailable` if it needs a service that is down.
     """
+    query = _resolve_text(text, viewer_id, newest, zone)
+    if query and (author_ids := load_unsearchable_ids(viewer_id)):
+        exclusion = Filter(author_ids=tuple(sorted(author_ids)), is_negated=True)
+        return replace(query, filters=(*query.filters, exclusion))
+    return query
+
+
+def _resolve_text(text: str, viewer_id: int, newest: bool, zone: tzinfo) -> Query:
     expanded = expand_aliases(text) if ":" in text else text
     nodes = parse_expression(expanded)
     if expanded == text and all(
@@ -41,7 +51,7 @@ def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = U
         plain = parse(text)
         return replace(plain, newest=True) if newest else plain
 
-    resolver = _Resolver(viewer_id, *_find_user_ids(iter_terms(nodes), viewer_id), zone)
+    resolver = _Resolver(viewer_id, _find_user_ids(iter_terms(nodes), viewer_id), zone)
     query = replace(resolver.resolve(nodes), restricted=resolver.find_restricted(nodes))
     # Without words, no tweet is more relevant than another.
     return replace(query, newest=newest or not query.has_words)
@@ -53,12 +63,8 @@ def find_unknown_operators(text: str) -> list[str]:
     return list(dict.fromkeys(term.text for term in terms if term.is_unknown_operator))
 
 
-def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> tuple[dict[str, int], set[int]]:
-    """Returns the ids that the terms name, by username, and the others who hide from searches.
-
-    Omits users whom the viewer may not see, because the result's total would otherwise count their
-    tweets.
-    """
+def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> dict[str, int]:
+    """Returns the ids that the terms name, by username. Omits users whom the viewer may not see."""
     viewer_alias = {"me": viewer_id}
     user_terms = [
         term
@@ -66,26 +72,23 @@ def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> tuple[dict[str, int
         if term.operator in _USER_OPERATORS and term.value not in viewer_alias
     ]
     if not user_terms:
-        return viewer_alias, set()
+        return viewer_alias
     try:
         users = accounts.get_users_named({term.value for term in user_terms})
     except Unavailable:
         if all(term.operator == "mentions" for term in user_terms):
-            return viewer_alias, set()
+            return viewer_alias
         raise
     people = load_people({user.id for user in users.values()}, viewer_id=viewer_id)
     ids = {name: user.id for name, user in users.items() if people.may_see(None, author_id=user.id)}
-    return viewer_alias | ids, set(filter(people.hides_from_search, ids.values())) - {viewer_id}
+    return viewer_alias | ids
 
 
 class _Resolver:
     """Resolves parsed terms for one viewer. It loads the bookmarks and follows at most once."""
 
-    def __init__(
-        self, viewer_id: int, user_ids: dict[str, int], hiding_ids: set[int], zone: tzinfo
-    ) -> None:
+    def __init__(self, viewer_id: int, user_ids: dict[str, int], zone: tzinfo) -> None:
         self._viewer_id, self._user_ids, self._zone = viewer_id, user_ids, zone
-        self._hiding_ids = hiding_ids
 
     def resolve(self, nodes: Sequence[Node]) -> Query:
         unique_nodes = list(dict.fromkeys(nodes))
@@ -146,9 +149,9 @@ class _Resolver:
                 group_value = "" if term.operator in _SINGLE_VALUE_OPERATORS else term.value
                 groups[term.operator, term.is_negated, group_value].append(term.value)
         for (operator, is_negated, _), values in groups.items():
-            yield replace(self._filter(operator, values, is_negated), is_negated=is_negated)
+            yield replace(self._filter(operator, values), is_negated=is_negated)
 
-    def _filter(self, operator: str, values: Sequence[str], is_negated: bool) -> Filter:
+    def _filter(self, operator: str, values: Sequence[str]) -> Filter:
         user_ids = tuple(self._user_ids[name] for name in values if name in self._user_ids)
         match operator, values[0]:
             case "in", "bookmarks":
@@ -157,10 +160,8 @@ class _Resolver:
                 return self._home
             case "mentions", name:
                 return Filter(traits=(trait(operator, user_ids[0]),), foreign_text=name)
-            case "from", _ if is_negated:
-                return Filter(author_ids=user_ids)
             case "from", _:
-                return Filter(author_ids=tuple(id for id in user_ids if id not in self._hiding_ids))
+                return Filter(author_ids=user_ids)
             case "to", _:
                 return Filter(traits=tuple(trait(operator, id) for id in user_ids))
             case _:

@@ -6,7 +6,7 @@ index and one to Redis. The last two do not perform I/O.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import UTC, tzinfo
 from typing import Any
 
@@ -40,6 +40,7 @@ class ResultPage:
     total: int
     next: str | None
     is_partial: bool  # no tweet has all words, and the results have some
+    has_muted_hits: bool  # the viewer's muted words have removed a hit
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +49,7 @@ class Result:
 
     hit: Hit
     json: bytes  # empty for a tweet that is deleted or hidden
-    is_withheld: bool = False  # its author hides it from other people's searches
+    is_muted: bool = False  # the viewer may see it, but one of their muted words hides it
 
 
 def search(
@@ -74,7 +75,9 @@ def search(
 
     def read(effective_query: Query) -> ResultPage:
         rounds = 1 if offset and not cursor else _MAX_ROUNDS
-        results, hit_page = _fill_page(effective_query, position, limit, rounds, viewer_id)
+        results, hit_page, has_muted_hits = _fill_page(
+            effective_query, position, limit, rounds, viewer_id
+        )
         is_partial = effective_query is not query and hit_page.total > 0
         next = None
         if hit_page.next:
@@ -85,7 +88,13 @@ def search(
                 is_partial=is_partial,
                 owner_id=viewer_id if query.restricted else None,
             )
-        return ResultPage(results=results, total=hit_page.total, next=next, is_partial=is_partial)
+        return ResultPage(
+            results=results,
+            total=hit_page.total,
+            next=next,
+            is_partial=is_partial,
+            has_muted_hits=has_muted_hits,
+        )
 
     if cursor:
         return read((cursors.continues_partial(cursor) and to_any_word_query(query)) or query)
@@ -98,19 +107,18 @@ def search(
 
 def _fill_page(
     query: Query, position: Position, limit: int, rounds: int, viewer_id: int
-) -> tuple[list[bytes], HitPage]:
-    """Returns a page of results, and the hits of the last round.
+) -> tuple[list[bytes], HitPage, bool]:
+    """Returns a page of results, the hits of the last round, and whether a hit was muted.
 
-    Each further round replaces hits that the viewer may not see. The total leaves out the withheld
-    hits that the rounds have met, so a search that has only such hits looks like one without any.
+    Each further round replaces hits that the viewer may not see.
     """
     results: list[bytes] = []
-    withheld_keys: set[str] = set()
+    has_muted_hits = False
     fetch_count = limit
     for _ in range(rounds):
         hit_page = skeleton(query, position, fetch_count)
         all_results = hydrate(hit_page.hits, viewer_id)
-        withheld_keys.update(result.hit.key for result in all_results if result.is_withheld)
+        has_muted_hits |= any(result.is_muted for result in all_results)
         visible_results, missing_count = rules(all_results), limit - len(results)
         # There are more results than fit. Repeat the search with a smaller limit, because only the
         # index can compute the position after the page's last hit.
@@ -129,7 +137,7 @@ def _fill_page(
             else _MAX_HITS_PER_ROUND
         )
         fetch_count = min(fetch_count, _MAX_HITS_PER_ROUND)
-    return results, replace(hit_page, total=max(hit_page.total - len(withheld_keys), 0))
+    return results, hit_page, has_muted_hits
 
 
 def skeleton(query: Query, position: Position, limit: int) -> HitPage:
@@ -147,15 +155,23 @@ def hydrate(hits: Sequence[Hit], viewer_id: int) -> list[Result]:
         tweets = _hydrate_from_index(
             [hit for hit in tweet_hits if not hit.is_restricted], viewer_id
         )
-    visible_tweets = [tweet for tweet in tweets if tweet.is_visible and tweet.is_listed]
+    own_ids = {
+        id for hit, id in zip(hits, ids, strict=True) if hit.source.get("user_id") == str(viewer_id)
+    }
+    withheld_ids = {tweet.entry_id for tweet in tweets if tweet.hides_from_search} - own_ids
+    visible_tweets = [
+        tweet
+        for tweet in tweets
+        if tweet.is_visible and tweet.is_listed and tweet.entry_id not in withheld_ids
+    ]
     filtered_tweets = apply_filters(visible_tweets, "public", viewer_id=viewer_id)
     json_by_id = {tweet.entry_id: tweet.json for tweet in filtered_tweets}
-    withheld_ids = {tweet.entry_id for tweet in tweets if tweet.hides_from_search}
+    muted_ids = {tweet.entry_id for tweet in visible_tweets} - json_by_id.keys()
     return [
         Result(
             hit,
             serialize_foreign(hit) if id is None else json_by_id.get(id, b""),
-            is_withheld=id in withheld_ids and hit.source["user_id"] != str(viewer_id),
+            is_muted=id in muted_ids,
         )
         for hit, id in zip(hits, ids, strict=True)
     ]
@@ -176,7 +192,7 @@ def find_tweet_id(hit: Hit) -> int | None:
 
 def rules(results: Sequence[Result]) -> list[Result]:
     """Drops tweets that are deleted or whose authors are hidden. Keeps foreign documents."""
-    return [result for result in results if result.json and not result.is_withheld]
+    return [result for result in results if result.json]
 
 
 def present(results: Sequence[Result]) -> list[bytes]:

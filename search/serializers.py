@@ -85,6 +85,9 @@ class SearchSerializer(serializers.Serializer[Any]):
         required=False,
         help_text="only with `partial=true`: whether the results have only some of the words",
     )
+    has_muted_hits = serializers.BooleanField(
+        required=False, help_text="only if your muted words have removed a hit from this page"
+    )
     unknown_operators = serializers.ListField(
         child=serializers.CharField(),
         required=False,

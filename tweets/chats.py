@@ -69,7 +69,7 @@ def find_chat(user_ids: Collection[int], *, viewer_id: int) -> Json:
     if membership := chats.find_membership(chat_id, viewer_id):
         [chat] = _load_chats([membership], viewer_id)
     else:
-        people = load_people(user_ids, viewer_id=viewer_id, needs_all=True)
+        people = load_people(user_ids, viewer_id=viewer_id)
         users = [
             people.json_of(id) for id in sorted(user_ids) if people.may_see(None, author_id=id)
         ]
@@ -99,8 +99,6 @@ def _with_people(rows: Sequence[ChatMember], viewer_id: int) -> Iterator[_Chat]:
     written_ids = chats.find_newest_by_member([row.chat_id for row in rows])
     ids = {id for members in written_ids.values() for id in members} - {viewer_id}
     people = load_people(ids, viewer_id=viewer_id)
-    if not ids <= people.users.keys() & people.relations.keys():
-        raise Unavailable.of_backend("accounts is down: try again later")
     visible_ids = {id for id in ids if not people.is_gone(id)}
     notifying_ids = visible_ids - _find_ignored(visible_ids, people, viewer_id)
     for row in rows:

@@ -12,7 +12,7 @@ from hydration.assembly import HydratedTweet
 from hydration.fields import serialize_shape
 from hydration.filters import apply_filters
 from hydration.mentions import without_gone_mentions
-from hydration.read import hydrate_tweets, load_people
+from hydration.read import hydrate_tweets, load_if_available
 from hydration.shapes import Json
 from hydration.visibility import People
 from operations.joined_lists import JoinedList
@@ -91,7 +91,7 @@ def serialize_versions(page: Page[Version]) -> Json:
     mentioned_ids = {
         mention.user_id for version in page.items for mention in version.entities.mentions
     }
-    people = load_people(mentioned_ids, viewer_id=None)
+    people = load_if_available(mentioned_ids)
     versions = [
         serialize_shape(
             VERSION, replace(version, entities=without_gone_mentions(version.entities, people))

@@ -81,8 +81,13 @@ def invalidate() -> None:
 
 
 def _calculate_by_spelling() -> dict[str, Trend]:
-    trends = calculate()
-    names = find_spellings([trend.tag for trend in trends], viewer_id=None)
+    """Returns nothing while the accounts service is down, because any author may be hidden."""
+    try:
+        trends = calculate()
+        names = find_spellings([trend.tag for trend in trends], viewer_id=None)
+    except Unavailable as error:
+        log.warning("no hashtags trend for a minute: %s", error)
+        return {}
     return {names.get(trend.tag, trend.tag): trend for trend in trends}
 
 
@@ -118,9 +123,5 @@ def _find(hidden_ids: Collection[int]) -> list[tuple[str, int, int]]:
 
 
 def _find_hidden(user_ids: Collection[int]) -> set[int]:
-    """Returns the limited, suspended or deleted users. Empty if the accounts service is down."""
-    try:
-        return set(accounts.find_hidden(user_ids, with_limited=True).user_ids)
-    except Unavailable as error:
-        log.warning("trends may count suspended authors: %s", error)
-        return set()
+    """Returns the limited, suspended or deleted users."""
+    return set(accounts.find_hidden(user_ids, with_limited=True).user_ids)

@@ -217,6 +217,9 @@ class User(AbstractBaseUser, PermissionsMixin):
             ),
         ]
         indexes: ClassVar = [
+            models.Index(
+                fields=["id"], condition=Q(hides_from_search=True), name="accounts_user_hiding"
+            ),
             # This index serves `UserQuerySet.with_handle_prefix`
             models.Index(
                 Bytewise(Lower("handle")),

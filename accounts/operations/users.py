@@ -114,7 +114,7 @@ def look_up_users(
     """
     owners = _find_owners(f"{usernames},{handles}".lower().split(","))
     user_ids = list(dict.fromkeys([*read_ids(ids), *(user.id for user in owners.values())]))
-    people = load_people(user_ids, viewer_id=caller.viewer_id, needs_all=True)
+    people = load_people(user_ids, viewer_id=caller.viewer_id)
     fragments = {id: people.json_of(id) for id in user_ids if people.may_see(None, author_id=id)}
     # The names are compared with those in the response, because the cache may lag after a renaming.
     former = {

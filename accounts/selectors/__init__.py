@@ -87,6 +87,7 @@ from accounts.selectors.site_profile import (
 )
 from accounts.selectors.suggestions import Suggestion, suggest
 from accounts.selectors.totals import count_totals
+from accounts.selectors.unsearchable import list_block_party_ids, list_hiding_ids
 from accounts.selectors.users import (
     as_public_user,
     find_deleted_user_ids,

@@ -6,23 +6,25 @@ this user before epoch n* or *the tokens of this family* (a family is one sessio
 backup adds *all tokens issued before this time*. The score is the time at which the last such token
 has expired.
 
-While Redis is down, processes use the last set that they read. The accounts service also stores the
-revocations in its database and writes them to Redis again every few seconds, so they return if
-Redis loses its data: see `accounts.services.auth.revocations`.
+The accounts service also stores the revocations in its database, and processes ask it while Redis
+is down. If both are down, they keep the last set, because no session can be ended then. Accounts
+writes the revocations to Redis again every few seconds, so they return if Redis has missed or lost
+them: see `accounts.services.auth.revocations`.
 """
 
 import logging
 import threading
 import time
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
 import redis.exceptions
 from django.conf import settings
 from django.utils import timezone
+from django.utils.module_loading import import_string
 
-from common.errors import OUTAGES
+from common.errors import OUTAGES, Unavailable
 from common.live import wakeups
 from common.redis.client import redis_client
 
@@ -36,6 +38,9 @@ REFRESH_SECONDS = 1.0
 # Redis times out sooner, so if Redis hangs, only a process's first requests wait for the reloading
 # thread.
 _MAX_STALE_SECONDS = 10.0
+# When Redis returns, it lacks the revocations of the outage until the relay has written them again.
+# So processes go on asking the accounts service for this long.
+_DISTRUST_SECONDS = 30.0
 
 log = logging.getLogger(__name__)
 
@@ -87,7 +92,7 @@ def find_missing(members: list[str]) -> list[str]:
 class _Revocations:
     def __init__(self) -> None:
         self._lock = threading.Lock()
-        self._read_at = float("-inf")
+        self._read_at = self._redis_failed_at = float("-inf")
         self._first_valid_epoch: dict[int, int] = {}
         self._ended_families: frozenset[str] = frozenset()
         self._first_valid_expiry = 0
@@ -112,7 +117,7 @@ class _Revocations:
 
     def reset(self) -> None:
         """Forgets the revocations that this process has read. Tests use it."""
-        self._read_at = float("-inf")
+        self._read_at = self._redis_failed_at = float("-inf")
         self._first_valid_epoch = {}
         self._ended_families = frozenset()
         self._first_valid_expiry = 0
@@ -122,26 +127,38 @@ class _Revocations:
 
     def _refresh(self) -> None:
         try:
-            self._first_valid_epoch, self._ended_families, self._first_valid_expiry = self._read()
-        except (*OUTAGES, redis.exceptions.ResponseError):
+            members = self._read_redis()
+            if time.monotonic() - self._redis_failed_at < _DISTRUST_SECONDS:
+                members += import_string(settings.REVOCATIONS_WITHOUT_REDIS)()
+        except (Unavailable, *OUTAGES):
             log.warning("could not read the revoked sessions: using the last known ones")
+        else:
+            self._store(members)
         finally:
             self._read_at = time.monotonic()
 
-    def _read(self) -> tuple[dict[int, int], frozenset[str], int]:
+    def _read_redis(self) -> list[str]:
+        try:
+            members: Any = redis_client().zrangebyscore(KEY, time.time(), "+inf")
+        except (*OUTAGES, redis.exceptions.ResponseError):
+            self._redis_failed_at = time.monotonic()
+            return []
+        return [member.decode(errors="replace") for member in members]
+
+    def _store(self, members: Iterable[str]) -> None:
         epochs: dict[int, int] = {}
         families: set[str] = set()
         first_expiry = 0
-        members: Any = redis_client().zrangebyscore(KEY, time.time(), "+inf")
         for member in members:
-            owner, _, value = member.decode(errors="replace").partition(":")
+            owner, _, value = member.partition(":")
             if owner == _FAMILY:
                 families.add(value)
             elif owner == _EVERYBODY and value.isdecimal():
                 first_expiry = max(int(value), first_expiry)
             elif owner.isdecimal() and value.isdecimal():
                 epochs[int(owner)] = max(int(value), epochs.get(int(owner), 0))
-        return epochs, frozenset(families), first_expiry
+        self._first_valid_epoch, self._ended_families = epochs, frozenset(families)
+        self._first_valid_expiry = first_expiry
 
 
 revocations = _Revocations()

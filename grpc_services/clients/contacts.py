@@ -1,11 +1,11 @@
-"""The facts that decide whether two users can exchange direct messages. They are never cached."""
+"""The facts that decide whether two users can exchange direct messages, or find each other."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 
 from grpc_services.clients import accounts
-from grpc_services.clients.calls import call_batches
+from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.mapping import Mapper
 
@@ -45,3 +45,10 @@ def has_block(user_id: int, other_ids: Collection[int]) -> bool:
     return any(
         contact.blocked_at for contact in get_contacts(other_ids, viewer_id=user_id).values()
     )
+
+
+def get_unsearchable(viewer_id: int) -> tuple[set[int], set[int]]:
+    """Returns the members who hide from searches, and those who have a block with the viewer."""
+    request = pb.GetUnsearchableReq(viewer_id=str(viewer_id))
+    response = call(accounts.stub().GetUnsearchable, request, accounts.SERVICE)
+    return set(map(int, response.hiding_ids)), set(map(int, response.blocked_ids))

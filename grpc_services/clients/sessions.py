@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from common.ids import parse_id
 from grpc_services.clients import accounts
-from grpc_services.clients.calls import call_batches
+from grpc_services.clients.calls import call, call_batches
 from grpc_services.generated import user_service_pb2 as pb
 
 
@@ -42,3 +42,14 @@ def from_proto(message: pb.SessionsStruct) -> list[Session]:
         Session(parse_id(session.user_id) or 0, session.epoch, session.family)
         for session in message.sessions
     ]
+
+
+def list_revocations() -> list[str]:
+    """Returns the members that `common.http.revocation` reads from Redis while that works."""
+    members: list[str] = []
+    while True:
+        request = pb.ListRevocationsReq(after=members[-1] if members else "")
+        response = call(accounts.stub().ListRevocations, request, accounts.SERVICE)
+        members += response.members
+        if not response.has_more:
+            return members

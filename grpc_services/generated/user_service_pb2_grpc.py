@@ -127,6 +127,16 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.FromString,
                 _registered_method=True)
+        self.ListRevocations = channel.unary_unary(
+                '/user_service.User/ListRevocations',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.ListRevocationsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.ListRevocationsRes.FromString,
+                _registered_method=True)
+        self.GetUnsearchable = channel.unary_unary(
+                '/user_service.User/GetUnsearchable',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetUnsearchableReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetUnsearchableRes.FromString,
+                _registered_method=True)
         self.FindHidden = channel.unary_unary(
                 '/user_service.User/FindHidden',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.FindHiddenReq.SerializeToString,
@@ -379,6 +389,20 @@ class UserServicer:
 
     def FindEndedSessions(self, request, context):
         """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def ListRevocations(self, request, context):
+        """Returns a page of the revocations of access tokens that have not expired.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
+    def GetUnsearchable(self, request, context):
+        """Returns the members whose tweets the viewer's searches must not match.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -643,6 +667,16 @@ def add_UserServicer_to_server(servicer, server):
                     servicer.FindEndedSessions,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.SerializeToString,
+            ),
+            'ListRevocations': grpc.unary_unary_rpc_method_handler(
+                    servicer.ListRevocations,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.ListRevocationsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.ListRevocationsRes.SerializeToString,
+            ),
+            'GetUnsearchable': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetUnsearchable,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.GetUnsearchableReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.GetUnsearchableRes.SerializeToString,
             ),
             'FindHidden': grpc.unary_unary_rpc_method_handler(
                     servicer.FindHidden,
@@ -1253,6 +1287,60 @@ class User:
             '/user_service.User/FindEndedSessions',
             grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.SessionsStruct.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def ListRevocations(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/ListRevocations',
+            grpc__services_dot_generated_dot_user__service__pb2.ListRevocationsReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.ListRevocationsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetUnsearchable(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/GetUnsearchable',
+            grpc__services_dot_generated_dot_user__service__pb2.GetUnsearchableReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.GetUnsearchableRes.FromString,
             options,
             channel_credentials,
             insecure,

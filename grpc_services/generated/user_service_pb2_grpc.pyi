@@ -81,6 +81,10 @@ class UserStub:
     """Returns the users who have no account. A suspended user has one."""
     FindEndedSessions: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SessionsStruct, _user_service_pb2.SessionsStruct]
     """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most."""
+    ListRevocations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ListRevocationsReq, _user_service_pb2.ListRevocationsRes]
+    """Returns a page of the revocations of access tokens that have not expired."""
+    GetUnsearchable: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetUnsearchableReq, _user_service_pb2.GetUnsearchableRes]
+    """Returns the members whose tweets the viewer's searches must not match."""
     FindHidden: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]
     """Returns the users who are suspended or have no account, and the time of the query."""
     FindDiscoverable: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindDiscoverableReq, _user_service_pb2.FindDiscoverableRes]
@@ -184,6 +188,10 @@ class UserAsyncStub(UserStub):
     """Returns the users who have no account. A suspended user has one."""
     FindEndedSessions: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SessionsStruct, _user_service_pb2.SessionsStruct]  # type: ignore[assignment]
     """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most."""
+    ListRevocations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ListRevocationsReq, _user_service_pb2.ListRevocationsRes]  # type: ignore[assignment]
+    """Returns a page of the revocations of access tokens that have not expired."""
+    GetUnsearchable: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetUnsearchableReq, _user_service_pb2.GetUnsearchableRes]  # type: ignore[assignment]
+    """Returns the members whose tweets the viewer's searches must not match."""
     FindHidden: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]  # type: ignore[assignment]
     """Returns the users who are suspended or have no account, and the time of the query."""
     FindDiscoverable: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindDiscoverableReq, _user_service_pb2.FindDiscoverableRes]  # type: ignore[assignment]
@@ -392,6 +400,22 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.SessionsStruct, _abc.Awaitable[_user_service_pb2.SessionsStruct]]:
         """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most."""
+
+    @_abc_1.abstractmethod
+    def ListRevocations(
+        self,
+        request: _user_service_pb2.ListRevocationsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.ListRevocationsRes, _abc.Awaitable[_user_service_pb2.ListRevocationsRes]]:
+        """Returns a page of the revocations of access tokens that have not expired."""
+
+    @_abc_1.abstractmethod
+    def GetUnsearchable(
+        self,
+        request: _user_service_pb2.GetUnsearchableReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.GetUnsearchableRes, _abc.Awaitable[_user_service_pb2.GetUnsearchableRes]]:
+        """Returns the members whose tweets the viewer's searches must not match."""
 
     @_abc_1.abstractmethod
     def FindHidden(

@@ -106,7 +106,7 @@ def _list_people(
         by_id = {int(user["id"]): user for user in users}
         if kind == "reposts":
             locked_ids = [id for id, user in by_id.items() if user["locked"]]
-            people = load_people(locked_ids, viewer_id=viewer_id, needs_all=True)
+            people = load_people(locked_ids, viewer_id=viewer_id)
             for id in locked_ids:
                 if not people.may_name_reposter(id, author_id=tweet.user_id):
                     del by_id[id]

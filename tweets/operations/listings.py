@@ -109,7 +109,7 @@ def list_of_user(
         if viewer_id is None or people.is_gone(author_id) or not _is_blocking(viewer_id, author_id):
             raise no_such("user")
         return serialize_page(Page([], None), pinned=join_json([]))
-    author = orjson.loads(people.json_of(author_id))  # None if the accounts service is down
+    author = orjson.loads(people.json_of(author_id))
     excluded_kinds = set(filter(None, without.split(",")))
     find = partial(
         profiles.of_author,

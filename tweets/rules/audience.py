@@ -5,7 +5,7 @@ import orjson
 from common.errors import Unavailable
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, Tweet, Visibility
 from grpc_services.domain.constants import narrowest
-from hydration.read import load_people
+from hydration.read import load_if_available
 from hydration.visibility import People
 
 
@@ -17,7 +17,7 @@ def default_visibility(
     Pass `author` if the user's profile is already loaded. Raises `Unavailable` if the profile is
     not cached and the accounts service is down.
     """
-    users = (author or load_people([user_id], viewer_id=user_id)).users
+    users = (author or load_if_available([user_id], viewer_id=user_id)).users
     if user_id not in users:
         raise Unavailable.of_backend(
             "accounts is down: name the tweet's visibility, or try again later"

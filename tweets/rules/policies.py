@@ -17,7 +17,7 @@ from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.tweets import MENTIONED, Tweet
 from grpc_services.domain.constants import EVERYONE
-from hydration.read import load_people
+from hydration.read import load_if_available
 from hydration.shapes import Json
 from hydration.visibility import NO_RELATION, People
 from tweets import models, permissions, selectors
@@ -92,7 +92,7 @@ def get_default_limits(user_id: int, names: Sequence[str], author: People | None
     During an outage, the defaults may be unknown. It then raises `Unavailable` only if a recent
     tweet has a limit, so that users without limits can go on posting.
     """
-    author = author or load_people([user_id], viewer_id=user_id)
+    author = author or load_if_available([user_id], viewer_id=user_id)
     if user_id in author.users:
         profile = orjson.loads(author.json_of(user_id)) or {}
         return {name: profile[name] for name in names if name in profile}

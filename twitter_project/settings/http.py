@@ -18,6 +18,7 @@ SITE_NAME: str = env.str("SITE_NAME", "Microblog")  # shown by the web client
 SITE_URL: str = env.str("SITE_URL", "").rstrip("/")
 # This is a variable, so that neither an outage nor a stolen admin password can open the site.
 MEMBERS_ONLY: bool = env.bool("MEMBERS_ONLY", False)
+REVOCATIONS_WITHOUT_REDIS = "grpc_services.clients.sessions.list_revocations"
 MEMBERS_ONLY_MARK_CHECK = "accounts.members_only_mark.store_or_check"
 REGISTRATION: str = env.str(
     "REGISTRATION",

@@ -110,7 +110,9 @@ def _render_results(request: Request, query: str) -> HttpResponse:
         return render_page(
             request, "search.html", status=422, errors=errors_by_field(error, "q"), **context
         )
-    context |= {name: results.get(name) for name in ("partial", "unknown_operators")}
+    context |= {
+        name: results.get(name) for name in ("partial", "unknown_operators", "has_muted_hits")
+    }
     if tab == "top" and not cursor:
         context["people"] = _find_people(query, _NUM_PEOPLE_ABOVE_TWEETS)
     tweet_page: TweetPage = {"tweets": results["results"], "next": results["next"]}

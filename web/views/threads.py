@@ -59,8 +59,8 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
     """Renders a tweet with its ancestors and replies.
 
     A script passes `branch` to get only the replies, which it inserts into an ancestor's page.
-    While the accounts service is down, the tweet may lack its author, and therefore its canonical
-    URL.
+    While the accounts service is down, the viewer's own tweet may lack its author, and therefore
+    its canonical URL.
     """
     if federating.wants_activitypub(request):
         return federating.redirect_to_note(tweet_id)

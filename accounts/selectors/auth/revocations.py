@@ -9,9 +9,8 @@ from django.utils import timezone
 from accounts import models
 
 
-def iter_revocations(batch_size: int = 1000) -> Iterator[dict[str, datetime]]:
+def iter_revocations(batch_size: int = 1000, *, after: str = "") -> Iterator[dict[str, datetime]]:
     """Yields the unexpired revocations in batches. Each maps `Revocation.member` to its expiry."""
-    after = ""
     while expiries := _revocations(member__gt=after, limit=batch_size):
         yield expiries
         after = next(reversed(expiries))

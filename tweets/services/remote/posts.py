@@ -139,7 +139,7 @@ def _find_mentioned(post: RemotePost) -> dict[int, str]:
     """Checks the author. Returns the names of the mentioned users whom the author may reach."""
     author_id = post.user_id
     ids = {author_id, *(mention.user_id for mention in post.mentions if not mention.is_unavailable)}
-    people = load_people(ids, viewer_id=author_id, needs_all=True)
+    people = load_people(ids, viewer_id=author_id)
     usernames = {
         id: orjson.loads(people.json_of(id))["username"]
         for id in ids
