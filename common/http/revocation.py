@@ -138,8 +138,11 @@ class _Revocations:
             self._read_at = time.monotonic()
 
     def _read_redis(self) -> list[str]:
+        """A Redis that refuses writes counts as down, because it misses new revocations."""
         try:
-            members: Any = redis_client().zrangebyscore(KEY, time.time(), "+inf")
+            pipeline = redis_client().pipeline(transaction=False)
+            pipeline.zadd(KEY, {"": 0}, xx=True)  # changes nothing
+            _, members = pipeline.zrangebyscore(KEY, time.time(), "+inf").execute()
         except (*OUTAGES, redis.exceptions.ResponseError):
             self._redis_failed_at = time.monotonic()
             return []

@@ -178,7 +178,7 @@ class Person(threading.Thread):
         if response is not None and response.status_code == 200:
             for tweet in response.json()["tweets"]:
                 self._see(tweet["id"])
-                if tweet["author"]:  # null while the accounts service is down
+                if tweet["author"]:  # one's own is null while the accounts service is down
                     other = (tweet["user_id"], tweet["author"]["username"])
                     self._others = [*self._acquaintances, *self._others[-19:], other]
 

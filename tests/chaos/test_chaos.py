@@ -28,6 +28,8 @@ from tests.chaos.outside import Outside
 from tests.chaos.people import SHORT_NODES, in_flight, seed_people
 from tests.chaos.privileges import BACKGROUND_PRIVILEGES, count_refusals
 from tests.chaos.remote import RemotePeople
+from tests.chaos.setting_up import SetUp
+from tests.chaos.shut_out import ShutOut
 from tests.chaos.site import START_SECONDS
 from tests.chaos.verdict import (
     STORED_WRITES_SQL,
@@ -83,6 +85,9 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         reader.sign_in()
         reader.share()
         remote.accept_follower(reader.follow_now)
+    set_up = SetUp(deployment, partial(print_line, capsys))
+    shut_out = ShutOut(deployment, set_up, stop, seconds=chaos.seconds)
+    shut_out.start()
     remote.start()
     for person in people:
         person.start()
@@ -96,7 +101,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     ledgers = [person.ledger for person in people]
     with counting_losses_after_failure(
         deployment,
-        [*people, *newcomers, remote],
+        [*people, *newcomers, remote, shut_out],
         stop,
         lambda: ledgers,
         partial(print_line, capsys),
@@ -110,10 +115,10 @@ def test_no_acknowledged_write_is_lost_or_doubled(
             print_line(capsys, f"  {chaos.seconds - ends_at + time.monotonic():5.1f} s: {fault}")
             fault.inject()
             happened[fault.kind] += 1
-        assert all(thread.is_alive() for thread in (*people, remote))
+        assert all(thread.is_alive() for thread in (*people, remote, shut_out))
         assert all(load.is_alive() or load.unexpected for load in newcomers)
         stop.set()
-        for thread in (*people, *newcomers, remote):
+        for thread in (*people, *newcomers, remote, shut_out):
             thread.join(60)
         wait_until(lambda: all(map(is_ready, deployment.webs)), START_SECONDS)
 
@@ -149,6 +154,11 @@ def test_no_acknowledged_write_is_lost_or_doubled(
         capsys, f"chaos: also checked {pushes} pushes, {previews} link previews and {dict(written)}"
     )
     print_line(capsys, f"chaos: checked these activities of federation: {dict(remote.checked)}")
+    print_line(
+        capsys,
+        f"chaos: a blocked reader tried {shut_out.num_blocked_tries} times, "
+        f"and members who had left {shut_out.num_leaver_tries} times",
+    )
     refusals = {
         table: count_refusals(deployment.targets.postgres_log, table)
         for _, table in BACKGROUND_PRIVILEGES
@@ -172,6 +182,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert wrong_activities == []
     assert unexpected == []
     assert accepted == []
+    assert shut_out.leaks == []
     # a process survives the failure of its dependencies
     unexpected_exits = [
         words for part in deployment.targets.processes for words in part.unexpected_exits
@@ -187,6 +198,7 @@ def test_no_acknowledged_write_is_lost_or_doubled(
     assert mentions > 5
     assert min(pictures, pushes, previews) > 0
     assert switches > 5
+    assert min(shut_out.num_blocked_tries, shut_out.num_leaver_tries) > 5
     assert min(remote.checked[type] for type in ("Follow", "Like", "remote Create")) > 5
     assert written.keys() == STORED_WRITES_SQL.keys()
     assert answers["200"] > 100

@@ -66,7 +66,7 @@ async def http(
     processes.stop(relay)
 
 
-async def test_a_session_that_ends_without_redis_is_refused_once_it_is_back(
+async def test_a_session_that_ends_without_redis_is_refused(
     http: httpx.AsyncClient, own_redis: OwnRedis
 ) -> None:
     alice = await register(http)
@@ -78,10 +78,10 @@ async def test_a_session_that_ends_without_redis_is_refused_once_it_is_back(
     own_redis.end()
     change = {"password": PASSWORD, "new_password": "pass1234"}
     expect(204, await http.post("/users/me/password", json=change, headers=alice.headers))
-    assert not await is_refused()
+    await eventually(is_refused)
 
     own_redis.start()
-    await eventually(is_refused)
+    assert await is_refused()
 
     own_redis.end()
     own_redis.start()

@@ -11,7 +11,7 @@ from tests.support.factories import RegistrationFactory
 from tests.support.features.people import expect, unique_word
 
 _APPOINT_SQL = """
-UPDATE accounts_user SET is_staff = true WHERE id = {id};
+UPDATE accounts_user SET is_staff = true, is_superuser = {is_superuser} WHERE id = {id};
 INSERT INTO accounts_user_groups (user_id, group_id)
 SELECT {id}, id FROM auth_group WHERE name = 'Moderators';
 INSERT INTO otp_totp_totpdevice (
@@ -21,7 +21,9 @@ INSERT INTO otp_totp_totpdevice (
 """
 
 
-def sign_in_moderator(base_url: str, execute: Callable[[str], object]) -> dict[str, str]:
+def sign_in_moderator(
+    base_url: str, execute: Callable[[str], object], *, is_superuser: bool = False
+) -> dict[str, str]:
     """Creates a moderator, signs them in, and returns the headers for their session.
 
     `execute` must run SQL in the database of the accounts service.
@@ -30,7 +32,7 @@ def sign_in_moderator(base_url: str, execute: Callable[[str], object]) -> dict[s
     identity = RegistrationFactory(username=name, email=f"{name}@example.com")
     with httpx.Client(base_url=base_url, timeout=30) as client:
         user = expect(200, client.post("/users/register", json=identity))["user"]
-        execute(_APPOINT_SQL.format(id=user["id"], key=key.hex()))
+        execute(_APPOINT_SQL.format(id=user["id"], key=key.hex(), is_superuser=is_superuser))
         client.get("/admin/login/")
         form = {"username": name, "password": identity["password"]}
         form["otp_token"] = f"{totp(key):06}"

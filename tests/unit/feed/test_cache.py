@@ -259,16 +259,15 @@ def lifetimes() -> dict[str, int]:
     return {name: connection.ttl(name) for name in names}
 
 
-def test_while_accounts_is_down_the_author_is_null(writer, follower, tweet, monkeypatch):
-    from common.errors import Unavailable
-
-    def down(*_: object) -> None:
-        raise Unavailable("accounts is down")
-
-    monkeypatch.setattr(accounts, "get_users", down)
+@pytest.mark.parametrize("missing", ["author", "relation"])
+def test_while_accounts_is_down_a_feed_needs_its_authors_and_relations(
+    writer, follower, tweet, accounts_down, missing
+):
+    shown(follower)
+    accounts_down()
     assert shown(follower)["author"]["username"] == "alice"  # it is cached
-    drop(Change(users=[writer.id]))
-    assert shown(follower)["author"] is None
+    drop(Change(users=[writer.id]) if missing == "author" else Change(relations_of=[follower.id]))
+    assert follower.client.get("/feed").status_code == 503
 
 
 def test_the_marks_of_one_viewer_are_limited(follower, tweet, monkeypatch):

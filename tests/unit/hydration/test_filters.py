@@ -252,15 +252,15 @@ def test_junk_is_replaced_and_the_audit_finds_stale_words(reader: Person, alice:
     assert find_stale([key]) == [(key, 0)]
 
 
-def test_without_accounts_only_cached_filters_apply(
+def test_without_accounts_a_feed_needs_cached_filters(
     reader: Person, alice: User, accounts_down: Callable[[], None]
 ) -> None:
     reader.mute_word("spoiler")
-    tweet_id = write(alice, "spoiler").id
+    write(alice, "spoiler")
     reader.feed()
 
     accounts_down()
 
     assert reader.feed_ids() == []
     redis_client().delete(filters_key(reader.id))
-    assert reader.feed_ids() == [tweet_id]
+    assert reader.client.get("/feed").status_code == 503

@@ -207,7 +207,8 @@ def test_events_about_missing_objects_do_not_end_a_worker(db: None, events: list
         deliveries = [deliver(tag, *wire(event)) for tag, event in enumerate(events)]
         with TestCase.captureOnCommitCallbacks(execute=True):
             dead = worker.process(deliveries)
-        foreign = {n for n, event in enumerate(events) if event.routing_key not in worker.handlers}
+        known_keys = {*worker.handlers, *worker.retired_keys}
+        foreign = {n for n, event in enumerate(events) if event.routing_key not in known_keys}
         assert dead - slices == foreign - slices
 
 

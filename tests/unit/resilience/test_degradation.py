@@ -23,7 +23,6 @@ from common.redis import connection
 from common.resilience import breakers
 from deploy.local.conditions import wait_until
 from grpc_services.clients import calls
-from messaging import loop_health
 from messaging.broker import broker
 from messaging.models import OutboxEvent
 from messaging.relay import relay_batch
@@ -44,7 +43,7 @@ TABLE: dict[str, set[str]] = {
     "redis": {"feed", "unbuilt feed", "lock"},
     "rabbitmq": set(),
     "elasticsearch": {"search"},
-    "accounts": {"unbuilt feed"},
+    "accounts": {"unbuilt feed", "search"},
     "tweets": {"unbuilt feed"},
 }
 
@@ -274,19 +273,28 @@ def test_requests_stop_waiting_for_a_part_that_hangs(
 
 
 @pytest.mark.django_db(transaction=True)
-def test_sessions_that_ended_without_redis_are_refused_soon_after_it_is_back(
+def test_a_session_that_ends_without_redis_is_refused_at_once_and_afterwards(
     alice: User,
     sign_in: SignIn,
     point: Callable[[str, int], None],
     settings: Any,
     empty_queues: None,
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
+    monkeypatch.setattr(revocation, "REFRESH_SECONDS", 0.0)
     as_alice, caches = sign_in(alice), settings.CACHES
     point("redis", CLOSED_PORT)
-    services.set_password(user_id=alice.id, new_password="pass1234")
     assert as_alice.get("/hello").status_code == 200
+    services.set_password(user_id=alice.id, new_password="pass1234")
+    assert as_alice.get("/hello").status_code == 401
+
+    settings.CACHES = caches  # Redis returns without the revocation
+    connection.breaker.cache_clear()
+    assert as_alice.get("/hello").status_code == 401
+
+    def is_refused_by_a_new_process() -> bool:
+        revocation.revocations.reset()
+        return as_alice.get("/hello").status_code == 401
 
     with relay_running():
-        wait_until(lambda: not loop_health.is_up("restore_revocations"))
-        settings.CACHES = caches
-        wait_until(lambda: as_alice.get("/hello").status_code == 401)
+        wait_until(is_refused_by_a_new_process)

@@ -5,6 +5,12 @@ from collections.abc import Callable
 import pytest
 from rest_framework.test import APIClient
 
+from accounts import services
+from accounts.models import Block, User
+from hydration.audit import find_stale, iter_cached
+from hydration.codec import relations_key
+from hydration.unsearchable import HIDING_KEY
+from tests.support.features.timelines import Person
 from tests.support.visitors.third_party import app_of
 from tests.unit.web.conftest import visit  # noqa: F401 fixture
 
@@ -88,3 +94,44 @@ def test_excluding_the_author_leaves_their_tweets_out_of_the_total(
     page = as_bob.get("/search", {"q": "otter -from:alice", "sort": "newest", "limit": 1}).json()
 
     assert (page["count"], page["total"]) == (1, 1)
+
+
+@pytest.mark.parametrize("reason", ["blocks", "is blocked", "hides"])
+def test_nothing_tells_a_right_guess_from_a_wrong_one(
+    alice,
+    bob,
+    as_alice,
+    as_bob,
+    post,
+    visit,  # noqa: F811 fixture
+    reason,
+):
+    post(as_alice, "secret otter plan", "secret otter plan")
+    assert search(as_bob, "otter")[1] == 2
+    if reason == "hides":
+        as_alice.patch("/users/me", {"hides_from_search": True})
+    else:
+        user, target = (alice, bob) if reason == "blocks" else (bob, alice)
+        services.block(user_id=user.id, target_id=target.id)
+
+    for offset in (0, 1):
+        query = {"q": '"secret otter"', "offset": offset, "limit": 1}
+        page = as_bob.get("/search", query).json()
+        assert (page["total"], page["next"]) == (0, None)
+    assert "muted words" not in visit(bob).get("/explore?q=otter").text
+
+
+def test_the_page_names_muted_words_if_they_removed_a_hit(bob, as_alice, post, visit):  # noqa: F811 fixture
+    post(as_alice, "a rare otter")
+    Person(bob).mute_word("rare")
+    assert "muted words hide" in visit(bob).get("/explore?q=otter").text
+
+
+def test_the_audit_finds_stale_lists_of_unsearchable_authors(alice, bob, as_bob):
+    search(as_bob, "otter")
+    User.objects.filter(id=alice.id).update(hides_from_search=True)
+    Block.objects.create(id=1, user=alice, target=bob)
+
+    stale = {name for names in iter_cached() for name, _ in find_stale(names)}
+
+    assert stale == {HIDING_KEY, relations_key(bob.id)}

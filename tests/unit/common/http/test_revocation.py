@@ -4,10 +4,12 @@ from functools import partial
 import pytest
 import redis
 
+from accounts.services.auth import revocations as revocations_of_accounts
 from common.http import revocation
 from common.http.revocation import KEY, family_member, revocations, user_member
 from common.redis.client import redis_client
 from tests.support.races import run_concurrently
+from tests.support.servers.redis_server import own_redis  # noqa: F401 fixture
 
 
 def revoke(member: str) -> None:
@@ -49,18 +51,22 @@ def test_expired_revocations_are_ignored_and_removed():
     assert redis_client().zcard(KEY) == 1
 
 
-def test_the_last_known_revocations_apply_while_redis_is_down(monkeypatch):
+def test_the_last_known_revocations_apply_while_redis_and_accounts_are_down(
+    monkeypatch, accounts_down
+):
     revoke(user_member(5))
     assert revocations.is_revoked(5, 0, "f0")
 
     def down() -> None:
         raise redis.ConnectionError
 
+    accounts_down()
     monkeypatch.setattr("common.http.revocation.redis_client", down)
     monkeypatch.setattr("common.http.revocation.REFRESH_SECONDS", 0.0)
     assert revocations.is_revoked(5, 0, "f0")
 
 
+@pytest.mark.django_db
 def test_unreadable_values_revoke_nothing():
     redis_client().set(KEY, "junk")
     assert not revocations.is_revoked(5, 0, "f0")
@@ -96,3 +102,12 @@ def test_all_tokens_that_were_issued_before_a_restore_are_revoked():
     revoke(revocation.everybody_member())
     assert revocations.is_revoked(5, 0, "f1", expiry_of_a_new_token - 1)
     assert not revocations.is_revoked(5, 0, "f2", int(time.time()) + 15 * 60)
+
+
+@pytest.mark.system
+@pytest.mark.django_db(transaction=True)
+def test_a_revocation_applies_although_a_full_redis_refuses_it(own_redis):  # noqa: F811 fixture
+    own_redis.config_set("maxmemory", 1)
+    revocations_of_accounts.revoke(user_member(5))
+    assert own_redis.zcard(KEY) == 0
+    assert revocations.is_revoked(5, 0, "f0")

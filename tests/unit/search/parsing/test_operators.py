@@ -130,6 +130,7 @@ def test_a_mention_is_a_word_while_accounts_is_down(
 ) -> None:
     tweet = TweetFactory.create(user_id=bob.id)
     write(replace(document(1, "Hi @alice"), id=tweet.id))
+    find("hi", bob)  # caches the authors whom bob's searches leave out
     take_down("accounts")
 
     assert find("@alice", bob) == [str(tweet.id)]

@@ -15,17 +15,23 @@ from tweets.models import Tweet
 pytestmark = pytest.mark.embedded
 
 
-def test_the_author_is_null_while_accounts_is_down(
-    ask: Ask, post: Callable[..., Tweet], take_down: Callable[[str], None]
+@pytest.mark.parametrize("services", [["accounts"], ["accounts", "tweets"]])
+@pytest.mark.parametrize("has_searched", [False, True])
+def test_a_hit_whose_author_cannot_be_checked_is_refused(
+    reader: APIClient,
+    ask: Ask,
+    post: Callable[..., Tweet],
+    take_down: Callable[[str], None],
+    services: list[str],
+    has_searched: bool,
 ) -> None:
-    tweet = post()
-    take_down("accounts")
+    if has_searched:
+        ask("other")
+    post()
+    for service in services:
+        take_down(service)
 
-    [result] = ask("hello")["results"]
-
-    assert result["id"] == str(tweet.id)
-    assert result["author"] is None
-    assert result["num_likes"] == 0
+    assert reader.get("/search", {"q": "hello"}).status_code == 503
 
 
 def test_the_indexed_fields_are_shown_while_tweets_is_down(
@@ -42,18 +48,6 @@ def test_the_indexed_fields_are_shown_while_tweets_is_down(
     indexed = {"id": str(tweet.id), "user_id": str(alice.id), "content": "hello"}
     assert {name: value for name, value in result.items() if value is not None} == indexed
     assert result.keys() == {field.name for field in FACTS} - {"created_at"}
-
-
-def test_the_indexed_fields_are_shown_while_tweets_and_accounts_are_down(
-    ask: Ask, post: Callable[..., Tweet], take_down: Callable[[str], None]
-) -> None:
-    tweet = post()
-    take_down("tweets")
-    take_down("accounts")
-
-    [result] = ask("hello")["results"]
-
-    assert (result["id"], result["author"]) == (str(tweet.id), None)
 
 
 def test_cached_results_are_complete_while_tweets_and_accounts_are_down(
