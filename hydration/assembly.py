@@ -161,11 +161,18 @@ class PageData:
             reposter_id = entry.user_id
             reposter_json = people.json_of(reposter_id)
             json += b',"entry_id":"%d","reposted_by":%b' % (entry_id, reposter_json)
+            if entry.is_private_repost:
+                json += b',"private_repost":true'
         is_listed = people.is_listed(entry.user_id)
         return HydratedTweet(
             entry_id,
             tweet.tweet_id,
-            people.may_see(tweet.audience, author_id=tweet.user_id, reposter_id=reposter_id),
+            people.may_see(
+                tweet.audience,
+                author_id=tweet.user_id,
+                reposter_id=reposter_id,
+                is_private_repost=entry.is_private_repost,
+            ),
             people.left_out_until(self.user_ids_of(entry, tweet)) if is_listed else math.inf,
             json + b"}",
             people.follows(tweet.user_id),
@@ -223,7 +230,9 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
     for _, entry, tweet in page.pairs([entry_id]):
         if page.people.is_limited(entry.user_id):
             return None  # the result depends on the viewer's id, which is not in the row
-        if entry is not tweet and not page.people.may_list_reposts(entry.user_id):
+        if entry is not tweet and not page.people.may_list_reposts(
+            entry.user_id, is_private=entry.is_private_repost
+        ):
             return None  # the result depends on whether the viewer is the author or the reposter
         if page.lacking_marks(tweet) or tweet.message_recipient_ids:
             return None

@@ -1,10 +1,10 @@
 """The keys and values of the cache.
 
 - `tweet.4:{entry_id}`: `T<author's id>|<quoted tweet's id>|<audience>|<checksum>\\n<JSON>` for a
-  tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost; `-` for an
-  entry that does not exist. The audience is empty if the tweet is unrestricted. Otherwise it is
-  `f` (includes the followers) or `r` (recipients only), followed by `,<id>` for each recipient.
-  A poll follows on a third line;
+  tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost, with `f`
+  after a private one; `-` for an entry that does not exist. The audience is empty if the tweet is
+  unrestricted. Otherwise it is `f` (includes the followers) or `r` (recipients only), followed by
+  `,<id>` for each recipient. A poll follows on a third line;
 - `user.4:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
   suspended or has no account;
 - `marks.4:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
@@ -88,6 +88,7 @@ class Entry(NamedTuple):
     quote_of: int | None = None
     audience: Audience | None = None  # None unless the tweet is restricted
     poll: Poll | None = None
+    is_private_repost: bool = False
 
     @property
     def message_recipient_ids(self) -> Collection[int] | None:
@@ -129,7 +130,7 @@ def original_of(tweet: Tweet) -> Entry:
 def entry_of(tweet: Tweet) -> Entry:
     if tweet.reposted_by_id is None:
         return original_of(tweet)
-    return Entry(tweet.reposted_by_id, tweet.id, b"")
+    return Entry(tweet.reposted_by_id, tweet.id, b"", is_private_repost=tweet.is_private_repost)
 
 
 def author_json(user: User) -> bytes:
@@ -159,7 +160,7 @@ def encode_entry(entry_id: int, entry: Entry | None) -> bytes:
     if entry is None:
         return _GONE
     if entry.tweet_id != entry_id:
-        return b"R%d|%d" % (entry.tweet_id, entry.user_id)
+        return b"R%d|%d%b" % (entry.tweet_id, entry.user_id, b"f" * entry.is_private_repost)
     quoted = b"" if entry.quote_of is None else b"%d" % entry.quote_of
     head = b"%d|%b|%b" % (entry.user_id, quoted, _encode_audience(entry.audience))
     body = b"%b\n%b" % (entry.json, polls.dump(entry.poll).encode()) if entry.poll else entry.json
@@ -240,9 +241,9 @@ def _parse_entry(entry_id: int, value: bytes) -> Entry | None:
             _decode_audience(audience),
             poll=polls.load(poll),
         )
-    original, _, reposter = value[1:].partition(b"|")
+    original, _, reposter = value[1:].removesuffix(b"f").partition(b"|")
     if value[:1] == b"R" and original.isdigit() and reposter.isdigit():
-        return Entry(int(reposter), int(original), b"")
+        return Entry(int(reposter), int(original), b"", is_private_repost=value.endswith(b"f"))
     return None
 
 

@@ -129,7 +129,12 @@ def check_visible(tweet: Tweet, *, viewer_id: int | None) -> None:
 def is_visible(tweet: Tweet, *, viewer_id: int | None) -> bool:
     reposter_id = tweet.reposted_by_id
     people = load_people({tweet.user_id, reposter_id or tweet.user_id}, viewer_id=viewer_id)
-    return people.may_see(audience_of(tweet), author_id=tweet.user_id, reposter_id=reposter_id)
+    return people.may_see(
+        audience_of(tweet),
+        author_id=tweet.user_id,
+        reposter_id=reposter_id,
+        is_private_repost=tweet.is_private_repost,
+    )
 
 
 def load_people(user_ids: Collection[int], *, viewer_id: int | None) -> People:

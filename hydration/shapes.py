@@ -375,6 +375,7 @@ TWEET = (
     ),
     Field("entry_id", ID, help_text="only in a repost: its own id", is_optional=True),
     Field("reposted_by", _AUTHOR, is_nullable=True, is_optional=True),
+    Field("private_repost", FLAG, help_text="only in a repost for followers", is_optional=True),
     Field("recipient_ids", TEXTS, help_text=_MESSAGE_HELP, is_optional=True),
     Field(
         "recipients",

@@ -73,12 +73,19 @@ class People:
     relations: dict[int, Relation] = field(default_factory=dict)  # by user id
 
     def may_see(
-        self, audience: Audience | None, *, author_id: int, reposter_id: int | None = None
+        self,
+        audience: Audience | None,
+        *,
+        author_id: int,
+        reposter_id: int | None = None,
+        is_private_repost: bool = False,
     ) -> bool:
         """Returns whether the viewer may see a tweet, either directly or as somebody's repost."""
         if not self._may_see_user(author_id):
             return False
-        if reposter_id is not None and not self._may_see_repost(reposter_id, author_id):
+        if reposter_id is not None and not self._may_see_repost(
+            reposter_id, author_id, is_private_repost
+        ):
             return False
         if audience is None or self.viewer_id == author_id:
             return True
@@ -115,22 +122,22 @@ class People:
         """Returns whether only the user may find their tweets by search."""
         return _SEARCH_MARK in self.json_of(user_id)
 
-    def may_list_reposts(self, user_id: int) -> bool:
+    def may_list_reposts(self, user_id: int, *, is_private: bool = False) -> bool:
         """Returns whether the viewer may see the user's reposts.
 
-        The reposts of a locked or unknown account are visible only to it and its followers.
+        A private repost, and those of a locked account, are visible only to it and its followers.
         """
         if user_id == self.viewer_id or self.follows(user_id):
             return True
         user = orjson.loads(self.json_of(user_id))
-        return user is not None and not user["locked"]
+        return user is not None and not (user["locked"] or is_private)
 
-    def may_name_reposter(self, user_id: int, *, author_id: int) -> bool:
+    def may_name_reposter(self, user_id: int, *, author_id: int, is_private: bool) -> bool:
         """Returns whether the viewer may learn that this user reposted the author's tweet.
 
         The author always may, because notifications reveal the reposters anyway.
         """
-        return self.viewer_id == author_id or self.may_list_reposts(user_id)
+        return self.viewer_id == author_id or self.may_list_reposts(user_id, is_private=is_private)
 
     def filters_words_of(self, author_id: int) -> bool:
         """Returns whether the viewer has muted words and is not the author of the tweet."""
@@ -158,12 +165,10 @@ class People:
     def _may_see_user(self, user_id: int) -> bool:
         return not self.is_gone(user_id) and not self._relation(user_id).is_blocked
 
-    def _may_see_repost(self, reposter_id: int, author_id: int) -> bool:
+    def _may_see_repost(self, reposter_id: int, author_id: int, is_private: bool) -> bool:
         if not self._may_see_user(reposter_id):
             return False
-        return reposter_id not in self.users or self.may_name_reposter(
-            reposter_id, author_id=author_id
-        )
+        return self.may_name_reposter(reposter_id, author_id=author_id, is_private=is_private)
 
     def _hidden_until(self, user_id: int) -> float:
         relation = self._relation(user_id)

@@ -243,6 +243,7 @@ class Tweet(TweetContent):
     # Only a repost has these.
     entry_id: NotRequired[str]
     reposted_by: NotRequired[Author | None]
+    private_repost: NotRequired[bool]
     # Only a direct message has these.
     recipient_ids: NotRequired[list[str]]
     recipients: NotRequired[list[Author]]

@@ -33,7 +33,7 @@ def serialize_tweet_response(
     if tweet is None:
         return b'{"message":%b,"tweet":null}' % orjson.dumps(message)
     if tweet.entry_id != tweet.id:
-        tweet = replace(tweet, entry_id=tweet.id, reposted_by_id=None)
+        tweet = replace(tweet, entry_id=tweet.id, reposted_by_id=None, is_private_repost=False)
     [hydrated_tweet] = _hydrate([tweet], viewer_id, people)
     return b'{"message":%b,"tweet":%b}' % (orjson.dumps(message), hydrated_tweet.json)
 

@@ -108,7 +108,7 @@ def find_author(tweet_id: int) -> LocalProfile | None:
 
 def _visibility_of(row: Tweet, profiles: Mapping[int, LocalProfile]) -> str:
     is_locked = row.reposted_by_id and profiles[row.reposted_by_id].user.locked
-    return FOLLOWERS if is_locked else row.visibility
+    return FOLLOWERS if is_locked or row.is_private_repost else row.visibility
 
 
 def find_readers(entry: SharedEntry, actors: Collection[Actor]) -> list[Actor]:

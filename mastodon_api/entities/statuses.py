@@ -159,6 +159,7 @@ def serialize_status(tweet: Tweet, context: StatusContext) -> Status:
         "in_reply_to_account_id": None,
         "account": context.accounts[tweet["reposted_by"]["id"]],
         "reblog": status,
+        "visibility": "private" if tweet.get("private_repost") else status["visibility"],
         "content": "",
         "spoiler_text": "",
         "sensitive": False,

@@ -10,7 +10,7 @@ from grpc_services.domain.constants import FOLLOWERS, MENTIONED
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status
-from mastodon_api.presentation import get_tweet, serialize_tweet
+from mastodon_api.presentation import serialize_tweet
 from operations.json_types import Author
 from operations.responses import TweetResponse, UndoResponse
 from tweets import operations as tweets
@@ -38,22 +38,17 @@ for _name, (_write, _scope) in _MARKS.items():
 
 @endpoint("POST /api/v1/statuses/<status:id>/reblog", scope="write:statuses")
 def repost(call: Call, id: str) -> Status:
-    """Reposts a status.
-
-    A repost has no visibility of its own: the tweet and the reposter's account decide who sees it.
-    So a request for a private or direct repost is refused if the repost would be seen more widely.
-    """
+    """Reposts a status. A locked account's repost is private unless the app says otherwise."""
     user = accounts.get_account()["user"]
     visibility = call.params.option("visibility", OUR_VISIBILITIES)
-    if visibility == MENTIONED or (
-        visibility == FOLLOWERS and not user["locked"] and get_tweet(id)["visibility"] != FOLLOWERS
-    ):
-        problem = "a boost has no audience of its own here"
-        remedy = "boost it publicly, or lock your account and boost it for your followers"
-        raise Invalid.of_field("visibility", f"{problem}; {remedy}")
-    response = tweets.repost(id)
+    if visibility == MENTIONED:
+        raise Invalid.of_field("visibility", "a boost cannot be direct")
+    is_private = visibility == FOLLOWERS if visibility else user["locked"]
+    response = tweets.repost(id, private=is_private)
     if (repost_id := response.get("repost_id")) is None:
         return serialize_tweet(call, response["tweet"])
     return serialize_tweet(
-        call, response["tweet"] | {"entry_id": repost_id, "reposted_by": cast(Author, user)}
+        call,
+        response["tweet"]
+        | {"entry_id": repost_id, "reposted_by": cast(Author, user), "private_repost": is_private},
     )

@@ -89,8 +89,8 @@ def list_reposts(
 ) -> Json:
     """Who reposted a tweet.
 
-    The most recent comes first. A locked account is listed only for its followers and the tweet's
-    author.
+    The most recent comes first. A locked account, or one whose repost is private, is listed only
+    for its followers and the tweet's author.
     """
     return _list_people("reposts", caller, tweet_id, cursor, limit)
 
@@ -105,10 +105,12 @@ def _list_people(
         users = serialize_people([row.user_id for row in rows], viewer_id=viewer_id)
         by_id = {int(user["id"]): user for user in users}
         if kind == "reposts":
-            locked_ids = [id for id, user in by_id.items() if user["locked"]]
-            people = load_people(locked_ids, viewer_id=viewer_id)
-            for id in locked_ids:
-                if not people.may_name_reposter(id, author_id=tweet.user_id):
+            private_ids = {row.user_id for row in rows if row.is_private}
+            ids = [id for id, user in by_id.items() if user["locked"] or id in private_ids]
+            people = load_people(ids, viewer_id=viewer_id)
+            for id in ids:
+                is_private = id in private_ids
+                if not people.may_name_reposter(id, author_id=tweet.user_id, is_private=is_private):
                     del by_id[id]
         return [by_id.get(row.user_id) for row in rows]
 

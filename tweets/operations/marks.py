@@ -63,18 +63,21 @@ def unlike(caller: SignedIn, tweet_id: str) -> bytes:
     scope="write",
     response_example=examples.tweet_response("tweet reposted", num_reposts=1, reposted=True)
     | {"repost_id": "923456789012345699"},
+    body=serializers.RepostBody,
     response=serializers.RepostAnswer,
     returns=responses.RepostResponse,
     errors=[403],
 )
-def repost(caller: SignedIn, tweet_id: str) -> bytes:
+def repost(caller: SignedIn, tweet_id: str, private: bool = False) -> bytes:
     """Repost a tweet.
 
     Reposting a tweet twice is the same as reposting it once. Only public and unlisted tweets can be
     reposted (otherwise 403), but you may repost your own followers-only tweets.
     """
     check_may_post(caller.viewer_id)
-    tweet = services.repost(tweet_id=require_id(tweet_id, "tweet"), user_id=caller.viewer_id)
+    tweet = services.repost(
+        tweet_id=require_id(tweet_id, "tweet"), user_id=caller.viewer_id, is_private=private
+    )
     id = find_repost_id(tweet.id, user_id=caller.viewer_id)
     response = serialize_tweet_response("tweet reposted", tweet, viewer_id=caller.viewer_id)
     return b'%b,"repost_id":%b}' % (response[:-1], orjson.dumps(id and str(id)))

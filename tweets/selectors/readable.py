@@ -30,7 +30,12 @@ def get_readable(entry_ids: Collection[int], *, viewer_id: int | None) -> list[T
     readable, blocked_messages = {}, []
     for tweet in tweets:
         audience = audience_of(tweet)
-        if people.may_see(audience, author_id=tweet.user_id, reposter_id=tweet.reposted_by_id):
+        if people.may_see(
+            audience,
+            author_id=tweet.user_id,
+            reposter_id=tweet.reposted_by_id,
+            is_private_repost=tweet.is_private_repost,
+        ):
             readable[tweet.entry_id] = tweet
         elif people.may_still_read(audience, author_id=tweet.user_id):
             blocked_messages.append(tweet)

@@ -11,6 +11,7 @@ from grpc_services.clients import media, polls
 from grpc_services.clients.tweets import MarkKey, Marks
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from grpc_services.domain import link_previews, recipients
+from grpc_services.domain.constants import FOLLOWERS
 from hydration.read import check_visible, is_visible
 from tweets.selectors.polls import find_choices
 from tweets.text.entities import entities_of, load_mentions
@@ -42,7 +43,14 @@ def get_tweets(entry_ids: Collection[int], *, viewer_id: int | None = None) -> l
             tweets.append(row.tweet)
         elif original := rows.get(row.repost_of_id):
             reposter_id = row.tweet.user_id
-            tweets.append(replace(original.tweet, entry_id=entry_id, reposted_by_id=reposter_id))
+            tweets.append(
+                replace(
+                    original.tweet,
+                    entry_id=entry_id,
+                    reposted_by_id=reposter_id,
+                    is_private_repost=row.tweet.visibility == FOLLOWERS,
+                )
+            )
     return tweets
 
 
@@ -150,7 +158,14 @@ _COMPUTED_COLUMNS = {
         AND (SELECT 1 FROM tweets_tweet parent WHERE parent.id = tweet.parent_id) IS NULL""",
     **_MARK_COLUMNS,
 }
-_DERIVED_FIELDS = ("entry_id", "reposted_by_id", "entities", "choices", "addressed_ids")
+_DERIVED_FIELDS = (
+    "entry_id",
+    "reposted_by_id",
+    "is_private_repost",
+    "entities",
+    "choices",
+    "addressed_ids",
+)
 # The other fields are columns of the same names.
 _STORED_FIELDS = (
     *(
@@ -165,6 +180,7 @@ _SELECTED_FIELDS = (*_STORED_FIELDS, *_COMPUTED_COLUMNS)
 # SQLite may return these as numbers.
 _FLAGS = tuple(
     {*_COMPUTED_COLUMNS, *(field.name for field in fields(TweetRecord) if field.type is bool)}
+    - {*_DERIVED_FIELDS}
 )
 # Written by hand: the ORM takes 15 times as long to compile this statement as the database takes to
 # execute it.

@@ -12,6 +12,7 @@ from common.errors import no_such
 from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED, ReactionKind, ThreadMute
+from grpc_services.domain.constants import FOLLOWERS
 from tweets import models
 from tweets.models import Tweet
 from tweets.rules.recipients import CHAT_COLUMNS, chat_of
@@ -90,6 +91,7 @@ class ThreadPosition(NamedTuple):
 class Reactor(NamedTuple):
     key: int
     user_id: int
+    is_private: bool = False  # the repost is for the user's followers
 
 
 class Ancestors(NamedTuple):
@@ -173,11 +175,9 @@ def find_involved_ids(tweet_id: int, *, among: Collection[int], before_id: int |
 
 def list_reactors(tweet_id: int, key: int | None, limit: int, *, kind: Kind) -> list[Reactor]:
     """Returns the users who like or reposted the tweet, most recent first."""
-    rows = (
-        newest_of(models.Like.objects.all(), "tweet_id", tweet_id)
-        if kind == "likes"
-        else newest_of(Tweet.objects.all(), "repost_of_id", tweet_id)
-    )
-    return list(
-        map(Reactor._make, rows.filter(id__lt=key or MAX_ID).values_list("id", "user_id")[:limit])
-    )
+    if kind == "likes":
+        likes = newest_of(models.Like.objects.filter(id__lt=key or MAX_ID), "tweet_id", tweet_id)
+        return [Reactor(*row) for row in likes.values_list("id", "user_id")[:limit]]
+    reposts = newest_of(Tweet.objects.filter(id__lt=key or MAX_ID), "repost_of_id", tweet_id)
+    rows = reposts.values_list("id", "user_id", "visibility")[:limit]
+    return [Reactor(id, user_id, visibility == FOLLOWERS) for id, user_id, visibility in rows]

@@ -55,6 +55,7 @@ from tweets.serializers.tweets import (
     PolicyBody,
     PostBody,
     RepostAnswer,
+    RepostBody,
     TakenBackAnswer,
     ThreadAnswer,
     ThreadQuery,

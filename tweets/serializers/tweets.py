@@ -209,6 +209,10 @@ class DeleteQuery(serializers.Serializer[Any]):
     )
 
 
+class RepostBody(StrictSerializer):
+    private = FlagField(required=False, help_text="only your followers and the author see it")
+
+
 class BookmarkBody(StrictSerializer):
     folder = LineField(max_length=50, required=False, allow_blank=True)
 

@@ -11,6 +11,7 @@ from common.database.transactions import atomic, violates_constraint, with_new_i
 from common.ids import created_at
 from common.postgresql.statements import Row
 from grpc_services.clients.tweets import Tweet as TweetRecord
+from grpc_services.domain.constants import FOLLOWERS, PUBLIC
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import TweetUnreposted
 from messaging.outbox import publish
@@ -21,8 +22,11 @@ from tweets.rules import consent
 from tweets.services.counters import decrement_counter, write_and_count
 
 
-def repost(*, tweet_id: int, user_id: int) -> TweetRecord:
-    """Reposts the tweet and returns its new state, as `like` does."""
+def repost(*, tweet_id: int, user_id: int, is_private: bool = False) -> TweetRecord:
+    """Reposts the tweet and returns its new state, as `like` does.
+
+    A private repost stays for the user's followers, whether or not the account is locked.
+    """
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.reposted:
         return tweet
@@ -34,6 +38,7 @@ def repost(*, tweet_id: int, user_id: int) -> TweetRecord:
     def write(id: int) -> int:
         values: dict[str, Any] = {
             "id": id, "user_id": user_id, "repost_of_id": tweet.id, "created_at": created_at(id),
+            "visibility": FOLLOWERS if is_private else PUBLIC,
         }  # fmt: skip
         return write_and_count(
             Row(Tweet, values),

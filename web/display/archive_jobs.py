@@ -31,7 +31,7 @@ _FILE_LABELS = {
     "hashtags": gettext_lazy("Hashtags"),
     "notes": gettext_lazy("Notes"),
 }
-_TWEET_PATTERN = re.compile(r"(?:tweet|post) .*?(?: of (?P<day>\d{4}-\d\d-\d\d))?")
+_TWEET_PATTERN = re.compile(r"(?:tweet|post)\s.*?(?:\sof\s(?P<day>\d{4}-\d\d-\d\d))?")
 _LINE_PATTERN = re.compile(r"(?:(?P<file>.+)\.\w+, )?line (?P<line>\d+)")
 
 

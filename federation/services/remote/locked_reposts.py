@@ -1,6 +1,7 @@
 """Keeps the reposts that a person has made for followers from everybody else.
 
-A repost has no audience here. `People.may_list_reposts` hides it while its account is locked.
+A remote repost is stored without an audience. `People.may_list_reposts` hides it while its account
+is locked.
 """
 
 from contextlib import suppress

@@ -12,10 +12,10 @@ from django.urls import reverse
 
 from archives.serializers import EXPORT_PATH
 from common.errors import Unavailable
+from common.file_urls import ROUTE
 from common.resilience import thread_slots
 from common.storage import storage_threads
 from common.storage.uploads import storage_access
-from media.names import ROUTE
 from tests.support.settings import read_settings
 from twitter_project.server.threaded_wsgi import MAX_WAITING_FILES, ThreadedWSGI
 

@@ -211,7 +211,7 @@ def test_a_deleted_status_can_be_written_anew_with_its_media(
 @pytest.mark.core
 def test_a_boost_is_a_status_of_its_own(alices: AppClient, bobs: AppClient, drain: Drain) -> None:
     id = alices.post("statuses", status="Hello")["id"]
-    assert bobs.refusal("POST", f"statuses/{id}/reblog", visibility="private")[0] == 422
+    assert bobs.refusal("POST", f"statuses/{id}/reblog", visibility="direct")[0] == 422
 
     boost = bobs.post(f"statuses/{id}/reblog")
 
