@@ -7,11 +7,11 @@ from typing import Any, NamedTuple
 
 from django.utils.translation import gettext_noop
 
-from archives import audience
+from archives import audience, permissions
 from archives.importing import attachments
 from archives.importing.outcomes import Outcome
 from archives.reading.records import MISSING_MEDIA_MESSAGE, Tweet
-from common.errors import Forbidden, TooMany
+from common.errors import TooMany
 from common.text.storable import storable
 from grpc_services.attributes import attributes_of
 from grpc_services.clients import imports
@@ -77,8 +77,7 @@ def apply(
     if not plan.is_ready:
         raise TooMany("a video is being processed", retry_after=_VIDEO_POLL_SECONDS)
     if plan.needs_lock and not user.locked:
-        if refusal := imports.lock_account(user_id=user.id):
-            raise Forbidden(refusal)
+        permissions.import_for_followers.check(lock_refusal=imports.lock_account(user_id=user.id))
         outcome.report(plan.needs_lock, _LOCKED_MESSAGE)
     _report(plan, imports.add_tweets(plan.posts, user_id=user.id), outcome)
 

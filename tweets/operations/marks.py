@@ -64,6 +64,8 @@ def unlike(caller: SignedIn, tweet_id: str) -> bytes:
     response_example=examples.tweet_response("tweet reposted", num_reposts=1, reposted=True)
     | {"repost_id": "923456789012345699"},
     body=serializers.RepostBody,
+    may_lack_body=True,
+    request_example={"private": False},
     response=serializers.RepostAnswer,
     returns=responses.RepostResponse,
     errors=[403],

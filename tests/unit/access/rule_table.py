@@ -263,6 +263,8 @@ tweets.share_tweet           user_id=2 author_id=1 visibility=followers forbidde
 tweets.share_tweet           user_id=2 author_id=1 visibility=mentioned forbidden
 tweets.share_tweet           user_id=1 author_id=1 visibility=followers allowed
 tweets.share_tweet           user_id=1 author_id=1 visibility=mentioned forbidden
+archives.import_for_followers lock_refusal=0                          allowed
+archives.import_for_followers lock_refusal=moved                      forbidden
 archives.use_job             user_id=1 owner_id=1                     allowed
 archives.use_job             user_id=2 owner_id=1                     not_found
 moderation.report            reporter_id=1 user_id=2                  allowed

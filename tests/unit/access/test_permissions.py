@@ -31,6 +31,7 @@ from accounts.models import (
 )
 from accounts.services.auth.password_reset import make_link
 from accounts.services.auth.sessions import start_session
+from common import file_urls
 from common.chat_ids import chat_id_of
 from common.http.revocation import revocations
 from common.tokens.suspension import issue_token
@@ -254,7 +255,9 @@ class Scenario:
             "<request_id>": self.request_id,
             "<media_id>": str(self.picture.id),
             "<job_id>": str(self.export.id),
-            "<file_name>": name_of(self.picture, self.picture.file_key),
+            "<file_name>": file_urls.for_reader(
+                name_of(self.picture, self.picture.file_key), is_public=False
+            ).rpartition("/")[2],
             "<action_id>": str(self.action.id),
             "<tag>": "snow",
             "<announcement_id>": str(self.announcement.id),

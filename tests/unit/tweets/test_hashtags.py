@@ -148,7 +148,7 @@ def test_sensitive_tweets_and_suspended_authors_make_no_trend(
         accounts_services.suspend(user_id=user.id)
     assert trends.calculate() == [Trend("snow", 4)]
     accounts_down()
-    assert len(trends.calculate()) == trends.MAX_TRENDS
+    assert trends.read() == {}
 
 
 def test_one_request_a_minute_calculates_the_trends(

@@ -9,7 +9,7 @@ from accounts import services as accounts_services
 from accounts.models import User
 from messaging.codec import decode
 from messaging.models import OutboxEvent
-from tests.support.factories import FollowFactory, UserFactory
+from tests.support.factories import FollowFactory, TweetFactory, UserFactory
 from tests.support.features.tweets import tick
 from tests.support.fixture_types import SignIn
 from tests.support.responses import assert_refused, published
@@ -146,12 +146,15 @@ def test_it_needs_a_token(api: APIClient, tweet: Tweet, kind: str, method: str) 
 
 
 @kinds
-def test_it_works_while_accounts_is_down(
+def test_while_accounts_is_down_it_needs_a_cached_relation(
     as_bob: APIClient, tweet: Tweet, kind: str, accounts_down: Any
 ) -> None:
+    as_bob.get(f"/tweet/{tweet.id}")  # caches the author, and bob's relation to them
+    unchecked = TweetFactory.create(user_id=UserFactory.create().id)
     accounts_down()
+    assert as_bob.post(f"/tweet/{unchecked.id}/{kind}").status_code == 503
     shown = as_bob.post(f"/tweet/{tweet.id}/{kind}").json()["tweet"]
-    assert (shown["author"], shown[KINDS[kind][0]]) == (None, 1)
+    assert shown[KINDS[kind][0]] == 1
 
 
 @kinds

@@ -231,6 +231,7 @@ def test_replying_works_while_accounts_is_down(
 ) -> None:
     parent = TweetFactory.create(user_id=alice.id)
     post(as_bob)  # caches bob's profile
+    as_bob.get(f"/tweet/{parent.id}")  # caches alice, and bob's relation to her
     accounts_down()
     assert reply(as_bob, parent.id).status_code == 200
 

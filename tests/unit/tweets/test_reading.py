@@ -91,12 +91,12 @@ def test_a_suspended_users_repost_is_not_found(api: APIClient, alice: User, bob:
     assert api.get(f"/tweet/{tweet.id}").status_code == 200
 
 
-def test_a_tweet_is_read_without_its_author_while_accounts_is_down(
+def test_a_tweet_is_refused_without_its_author_while_accounts_is_down(
     api: APIClient, alice: User, accounts_down: Any
 ) -> None:
     tweet = write(alice)
     accounts_down()
-    assert api.get(f"/tweet/{tweet.id}").json()["tweet"]["author"] is None
+    assert_refused(api.get(f"/tweet/{tweet.id}"), 503)
 
 
 # Replies
@@ -256,9 +256,9 @@ def test_lists_are_read_by_id_while_accounts_is_down(
     api: APIClient, alice: User, accounts_down: Any
 ) -> None:
     tweet = write(alice)
+    api.get(f"/tweet/{tweet.id}")  # caches the author
     accounts_down()
-    shown = api.get(f"/users/{alice.id}/tweets").json()["tweets"]
-    assert (ids(shown), shown[0]["author"]) == ([tweet.id], None)
+    assert ids(api.get(f"/users/{alice.id}/tweets").json()["tweets"]) == [tweet.id]
     assert_refused(api.get("/users/alice/tweets"), 503)
 
 

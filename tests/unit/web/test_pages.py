@@ -268,10 +268,10 @@ def test_a_feed_that_did_not_change_is_not_sent_again(alice: User) -> None:
     assert Client().get("/@alice/rss", headers=headers).status_code == 200
 
 
-def test_a_tweet_whose_author_is_unknown_for_now_has_a_page(
+def test_a_tweet_whose_author_is_unknown_for_now_is_not_shown(
     alice: User, settings: Settings
 ) -> None:
-    """Its address would have the author's name."""
+    """The author may be suspended."""
     tweet = TweetFactory.create(user_id=alice.id)
     settings.GRPC_CHANNELS = settings.GRPC_CHANNELS | {"accounts": network(1)}
     reset_channels()
@@ -279,8 +279,8 @@ def test_a_tweet_whose_author_is_unknown_for_now_has_a_page(
     answer = Client().get(f"/t/{tweet.id}")
     reset_channels()
 
-    assert answer.status_code == 200
-    assert tweet.content in read(answer)
+    assert answer.status_code == 503
+    assert tweet.content not in answer.text
 
 
 def test_the_top_of_a_long_thread_is_reached(alice: User) -> None:

@@ -77,7 +77,7 @@ def test_an_unknown_relation_is_an_outage(author, as_bob, accounts_down):
     tweet_id = author.post(reply_policy="followers")
     accounts_down()
     assert try_reply(as_bob, tweet_id, visibility="public").status_code == 503
-    assert as_bob.get(f"/tweet/{tweet_id}").json()["may_reply"] is None
+    assert as_bob.get(f"/tweet/{tweet_id}").status_code == 503
 
 
 def test_a_change_is_no_edit_and_stops_only_new_quotes(author, bob, as_alice, as_bob):

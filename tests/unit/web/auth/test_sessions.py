@@ -133,10 +133,11 @@ def test_an_outage_of_accounts_shows_public_pages_and_ends_no_session(
 ) -> None:
     """The visitor's last token has expired."""
     client, tweet = visit(alice), TweetFactory.create(user_id=alice.id)
+    Client().get(f"/t/{tweet.id}")  # caches the author
     expire(expires_at=timedelta(minutes=1))
 
     with outage_of("accounts", settings):
-        for address in ("/", "/about", f"/t/{tweet.id}"):
+        for address in ("/", "/about", f"/@alice/{tweet.id}"):
             answer = client.get(address)
             assert answer.status_code == 200
             assert "You are still logged in" in answer.content.decode()
