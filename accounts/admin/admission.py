@@ -1,6 +1,7 @@
 """Admin pages for account applications, invitations and refused e-mail domains."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from datetime import datetime
 from functools import partial
 from typing import TYPE_CHECKING, Any
@@ -26,7 +27,7 @@ from django.utils.translation import (
 from accounts import permissions, services
 from accounts.admin.adding import AddOnceAdmin
 from accounts.models import Application, Invitation, RefusedDomain, User
-from accounts.selectors.invitations import is_unauthorized
+from accounts.selectors.invitations import is_open, is_unauthorized
 from accounts.selectors.waiting import APPROVE_PERMISSION
 from common.admin import DateTimePickerField, LargeTableAdmin
 from common.email_domains import to_ascii_domain
@@ -129,6 +130,23 @@ def warn_of_withdrawn_invitations(request: HttpRequest, count: int) -> None:
             "%(num)s open invitation was withdrawn, because its maker may no longer invite. People "
             "who have not joined yet need a new link.",
             "%(num)s open invitations were withdrawn, because their makers may no longer invite. "
+            "People who have not joined yet need a new link.",
+            count,
+        )
+        messages.warning(request, text % {"num": count})
+
+
+@contextmanager
+def announcing_withdrawals(request: HttpRequest, members: QuerySet[User]) -> Iterator[None]:
+    """Says how many open invitations that had admitted these members the block has withdrawn."""
+    admitting = Invitation.objects.filter(is_open(), id__in=members.values("invitation_id"))
+    ids = list(admitting.values_list("id", flat=True))
+    yield
+    if count := len(ids) - Invitation.objects.filter(id__in=ids).count():
+        text = ngettext(
+            "%(num)s open invitation was withdrawn, because it would let them join again. People "
+            "who have not joined yet need a new link.",
+            "%(num)s open invitations were withdrawn, because they would let them join again. "
             "People who have not joined yet need a new link.",
             count,
         )

@@ -13,11 +13,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, gettext_noop, ngettext
 
 from accounts import permissions
-from accounts.admin.admission import warn_of_withdrawn_invitations
+from accounts.admin.admission import announcing_withdrawals, warn_of_withdrawn_invitations
 from accounts.admin.member_tasks import MemberTask
 from accounts.mail import texts
-from accounts.models import Invitation, SitePage, User
-from accounts.selectors.invitations import is_open
+from accounts.models import SitePage, User
 from accounts.services import leaving
 from common.database.transactions import atomic
 from common.errors import ServiceError, Unavailable
@@ -40,11 +39,8 @@ class LeavingForm(forms.Form):
 
 def _find_warnings(members: Sequence[User]) -> dict[str, Any]:
     """Returns the context of `leaving_warnings.html`."""
-    usernames = [member.username for member in members]
-    invitations = Invitation.objects.filter(is_open()).exclude(created_by__in=usernames)
     unmailed = [user for user in members if not (texts.can_send() and user.has_trusted_email)]
     return {
-        "num_invitations": invitations.count(),
         "is_open": settings.REGISTRATION == "open",
         "unmailed": unmailed,
         "sends_mail": len(unmailed) < len(members),
@@ -98,7 +94,10 @@ class MarkAsLeft(_MembershipTask):
         return super().render(**_find_warnings([self.member]), **context)
 
     def perform(self, values: dict[str, Any]) -> HttpResponse:
-        num_withdrawn = _mark_as_left(self.model_admin, self.request, self.member, values["reason"])
+        with announcing_withdrawals(self.request, User.objects.filter(id=self.member.id)):
+            num_withdrawn = _mark_as_left(
+                self.model_admin, self.request, self.member, values["reason"]
+            )
         warn_of_withdrawn_invitations(self.request, num_withdrawn)
         return self.finish(_("@%(name)s has left. Their posts stay.") % {"name": self.member})
 
@@ -149,15 +148,16 @@ def mark_selected_as_left(
         return TemplateResponse(request, "admin/accounts/user/mark_selected_as_left.html", context)
 
     num_marked = num_withdrawn = 0
-    for member in members:
-        try:
-            num_withdrawn += _mark_as_left(
-                model_admin, request, member, form.cleaned_data["reason"]
-            )
-        except ServiceError as error:
-            model_admin.message_user(request, f"@{member}: {error.message}", messages.ERROR)
-        else:
-            num_marked += 1
+    with announcing_withdrawals(request, others):
+        for member in members:
+            try:
+                num_withdrawn += _mark_as_left(
+                    model_admin, request, member, form.cleaned_data["reason"]
+                )
+            except ServiceError as error:
+                model_admin.message_user(request, f"@{member}: {error.message}", messages.ERROR)
+            else:
+                num_marked += 1
     if num_marked:
         # Translators: The number counts members.
         message = ngettext("%(num)s marked as left", "%(num)s marked as left", num_marked)

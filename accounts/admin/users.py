@@ -26,7 +26,7 @@ from django.utils.translation import (
 )
 
 from accounts import permissions, services
-from accounts.admin.admission import warn_of_withdrawn_invitations
+from accounts.admin.admission import announcing_withdrawals, warn_of_withdrawn_invitations
 from accounts.admin.email_change import ChangeEmail
 from accounts.admin.factor_reset import ResetFactors
 from accounts.admin.former_members import DeleteAccount, SendData
@@ -76,7 +76,7 @@ _SUMMARY_FIELDS = (
 )
 _DETAIL_FIELDS = (
     *("id", "email_state", "posts", "followers", "following"),
-    *("joined", "invitation", "suspended_at"),
+    *("joined", "admitted_by", "suspended_at"),
 )
 # Translators: The number counts members.
 _SUSPENDED = ngettext_lazy("%(num)s suspended", "%(num)s suspended", "num")
@@ -102,7 +102,7 @@ class UserAdmin(LargeTableAdmin):
     form = UserForm
     list_display = (
         *("shown_name", "name", "email_address"),
-        *("role", "state", "last_seen", "invitation"),
+        *("role", "state", "last_seen", "admitted_by"),
     )
     list_filter = (RoleFilter, StateFilter)
     show_facets = admin.ShowFacets.NEVER
@@ -178,6 +178,12 @@ class UserAdmin(LargeTableAdmin):
     @admin.display(description=pgettext_lazy("date", "Joined"))
     def joined(self, user: User) -> str:
         return format_admin_time(user.created_at)
+
+    @admin.display(description=gettext_lazy("Invitation"))
+    def admitted_by(self, user: User) -> str:
+        if user.invitation_id:
+            return str(Invitation(id=user.invitation_id, note=user.invitation))
+        return user.invitation or "-"
 
     @admin.display(description=gettext_lazy("Custom fields"))
     def custom_fields(self, user: User) -> str:
@@ -336,35 +342,41 @@ class UserAdmin(LargeTableAdmin):
         usernames = list(queryset.values_list("username", flat=True))
         invitations = Invitation.objects.filter(is_open(), created_by__in=usernames)
         num_before = invitations.count()
-        self._apply_to_users(request, queryset, services.suspend, _SUSPENDED)
+        entry = gettext_noop("Suspended the account.")
+        with announcing_withdrawals(request, queryset):
+            self._apply_to_users(request, queryset, services.suspend, _SUSPENDED, entry)
         warn_of_withdrawn_invitations(request, num_before - invitations.count())
 
     @admin.action(description=gettext_lazy("Restore the selected members"), permissions=["change"])
     def restore(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
-        self._apply_to_users(request, queryset, services.restore, _RESTORED)
+        entry = gettext_noop("Restored the account.")
+        self._apply_to_users(request, queryset, services.restore, _RESTORED, entry)
 
     @admin.action(
         description=gettext_lazy("Trust the e-mail address for a new password"),
         permissions=["change"],
     )
     def trust_email(self, request: HttpRequest, queryset: QuerySet[User]) -> None:
-        def trust(*, user_id: int, by_superuser: bool, moderator: str) -> None:
+        def trust(*, user_id: int, by_superuser: bool, moderator: str) -> bool:
             services.trust_email(user_id=user_id, by_superuser=by_superuser, maker=moderator)
-            self.log_change(request, User(id=user_id), gettext_noop("Trusted the e-mail address."))
+            return True
 
-        self._apply_to_users(request, queryset.filter(handle=None), trust, _TRUSTED)
+        entry = gettext_noop("Trusted the e-mail address.")
+        self._apply_to_users(request, queryset.filter(handle=None), trust, _TRUSTED, entry)
 
     def _apply_to_users(
         self,
         request: HttpRequest,
         queryset: QuerySet[User],
-        action: Callable[..., Any],
+        action: Callable[..., bool],
         outcome: StrOrPromise,
+        entry: str,
     ) -> None:
+        """Writes `entry` into the history of each user for whom `action` reports a change."""
         count = 0
         for user in queryset.only("username", "handle"):
             try:
-                action(
+                has_changed = action(
                     user_id=user.id,
                     by_superuser=_is_superuser(request),
                     moderator=str(request.user),
@@ -373,6 +385,8 @@ class UserAdmin(LargeTableAdmin):
                 self.message_user(request, f"{user.public_name}: {error.message}", messages.ERROR)
             else:
                 count += 1
+                if has_changed:
+                    self.log_change(request, user, entry)
         self.message_user(request, outcome % {"num": count})
 
 

@@ -172,7 +172,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     # changes a reliable order, which timestamps from different hosts cannot do.
     follows_version = models.BigIntegerField(default=0, db_default=0)
     created_at = models.DateTimeField(default=timezone.now)
-    # describes the invitation that admitted the user; a copy, because invitations get deleted
+    # the id and the note of the invitation that admitted the user; copies, which outlast it
+    invitation_id = models.BigIntegerField(null=True, blank=True)
     invitation = models.TextField(gettext_lazy("Invitation"), blank=True, default="", db_default="")
     # when staff suspended the account; null while it is active
     suspended_at = models.DateTimeField(gettext_lazy("Suspended at"), null=True, blank=True)

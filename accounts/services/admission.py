@@ -6,7 +6,6 @@ from django.utils.translation import gettext as _
 from accounts.models import Invitation, RefusedDomain, User
 from accounts.selectors.invitations import is_open, is_unauthorized
 from common.errors import Invalid
-from common.languages import in_english
 
 
 def is_valid_invitation(code: str) -> bool:
@@ -19,15 +18,20 @@ def check_invitation(code: str) -> None:
         raise _invalid_invitation_error()
 
 
-def use_invitation(code: str) -> str:
-    """Records one use of the invitation, and returns its description for staff.
+def use_invitation(code: str) -> Invitation:
+    """Records one use of the invitation.
 
     Call it in the transaction that creates the account.
     """
     if not _usable(code).update(num_uses=F("num_uses") + 1):
         raise _invalid_invitation_error()
-    with in_english():
-        return str(Invitation.objects.get(code=code))
+    return Invitation.objects.get(code=code)
+
+
+def withdraw_admitting_invitation(user: User) -> None:
+    """Deletes the invitation that admitted the user, if they could join again with it."""
+    if user.invitation_id:
+        Invitation.objects.filter(is_open(), id=user.invitation_id, note=user.invitation).delete()
 
 
 def withdraw_invitations(user: User) -> None:

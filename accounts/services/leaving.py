@@ -5,6 +5,7 @@ from django.utils import timezone
 from accounts import permissions
 from accounts.models import User
 from accounts.selectors.roles import MEMBER
+from accounts.services.admission import withdraw_admitting_invitation
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.mailing import warn_owner
 from accounts.services.moderation_log import publish_log_entry
@@ -16,8 +17,9 @@ from common.errors import no_such
 def mark_as_left(
     *, user_id: int, by_superuser: bool = True, moderator: str = "", reason: str = ""
 ) -> int:
-    """Ends the sessions, apps and role. Returns the number of withdrawn invitations. Idempotent.
+    """Ends the sessions, apps and role, and the invitation that admitted the member. Idempotent.
 
+    Returns the number of open invitations that the member had made, which are withdrawn too.
     The member gets a mail without the reason. If `moderator` is given, the log gets the reason.
     """
     with atomic("accounts"):
@@ -26,6 +28,7 @@ def mark_as_left(
             return 0
         require_other_administrator(user, even_if_alone=True)  # somebody must be able to readmit
         num_withdrawn = store_role(user, MEMBER)
+        withdraw_admitting_invitation(user)
         user.left_at = timezone.now()
         end_all_sessions(user, "left_at")
         warn_owner("left", user)

@@ -238,7 +238,8 @@ def _create_user(
             if application:
                 _delete_application(application)
             if invitation:
-                user.invitation = use_invitation(invitation)
+                used = use_invitation(invitation)
+                user.invitation_id, user.invitation = used.id, used.note
             user.save(force_insert=True)
             # An account with this name may have been deleted since `_refuse_taken` ran.
             if FormerUsername.is_former(username):

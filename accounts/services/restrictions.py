@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from accounts import permissions
 from accounts.models import LIMIT, SUSPEND, Restriction, SuspendedFollower, User
-from accounts.services.admission import withdraw_invitations
+from accounts.services.admission import withdraw_admitting_invitation, withdraw_invitations
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.roles import require_other_administrator
 from common.database.transactions import atomic
@@ -20,35 +20,38 @@ from messaging import outbox
 from messaging.events import StaffActed, UserLimited, UserRestored, UserSuspended
 
 
-def suspend(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> None:
-    """Hides the account everywhere and ends its sessions. Idempotent.
+def suspend(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> bool:
+    """Hides the account everywhere and ends its sessions. Returns whether it was active.
 
     Raises `Forbidden` for a staff account unless `by_superuser`. If `moderator` is given, the
     moderation service logs the action.
     """
     with atomic("accounts"):
         user = _lock(user_id, by_superuser=by_superuser)
-        if user.is_active:
+        was_active = user.is_active
+        if was_active:
             restriction = Restriction.objects.create(id=new_id(), user_id=user_id, kind=SUSPEND)
             _publish_action(restriction.id, SUSPEND, user_id, moderator)
         _set_suspended(user, True)
         _remove_as_follower(user)
+    return was_active
 
 
-def restore(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> None:
+def restore(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> bool:
     """Lifts all suspensions of the account. The sessions that they ended are not restored.
 
-    Permission checks and logging are the same as in `suspend`.
+    Returns whether it was suspended. Permission checks and logging are the same as in `suspend`.
     """
     with atomic("accounts"):
         user = _lock(user_id, by_superuser=by_superuser)
         if user.is_active:
-            return
+            return False
         suspensions = _active_restrictions(user_id, SUSPEND)
         lifted_ids = tuple(suspensions.values_list("id", flat=True))
         suspensions.update(is_lifted=True)
         _publish_action(new_id(), "restore", user_id, moderator, lifted_ids)
         _set_suspended(user, False)
+    return True
 
 
 def restrict(
@@ -91,6 +94,7 @@ def _set_suspended(user: User, is_suspended: bool) -> None:
         else:
             end_all_sessions(user, "suspended_at")
             withdraw_invitations(user)
+            withdraw_admitting_invitation(user)
         outbox.publish(UserSuspended(id=user.id, at=user.suspended_at), service="accounts")
     elif not is_suspended and not user.is_active:
         user.suspended_at = None

@@ -177,11 +177,11 @@ def leave(founder: Visitor, fay: Visitor, emil: Visitor, look: Look) -> None:
     fay.page.goto("about:blank")
     open_member(founder.page, "fay")
     press(founder.page, "Mark as left", "link")
-    expect(founder.page.get_by_text("1 invitation is open")).to_be_visible()
     look(founder, "leaving")
     founder.page.get_by_label("Reason").fill("She moved away.")
     press(founder.page, "Mark as left")
     expect(founder.page.get_by_role("link", name="Readmit")).to_be_visible()
+    expect(founder.page.get_by_text("1 open invitation was withdrawn")).to_be_visible()
 
     # A process takes a few seconds to learn that a session has ended.
     wait_until(lambda: "/login" in fay.page.request.get("/home").url)

@@ -183,12 +183,8 @@ def test_the_operator_can_export_and_delete_the_account(alice, tmp_path):
     assert not User.objects.exists()
 
 
-def test_the_admin_warns_of_invitations_and_only_its_post_acts(settings, admin, founder, alice):
-    settings.REGISTRATION = "closed"
-    expiry = timezone.now() + timedelta(days=1)
-    Invitation.objects.create(created_by="founder", max_uses=5, expires_at=expiry)
-
-    assert "1 invitation is open" in admin.get(page_of(alice)).text
+def test_the_admin_asks_first_and_only_its_post_acts(admin, alice):
+    assert "You can readmit them later." in admin.get(page_of(alice)).text
     assert User.objects.members().contains(alice)
     admin.post(page_of(alice), REASON)
     assert not User.objects.members().contains(alice)

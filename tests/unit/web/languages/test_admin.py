@@ -18,7 +18,6 @@ from selectolax.lexbor import LexborHTMLParser
 from accounts.admin.users import TASKS
 from accounts.mail.lateness import format_late
 from accounts.models import Announcement, Application, Intervention, Invitation, SitePage, User
-from accounts.services.admission import use_invitation
 from common.ids import new_id
 from common.languages import serving_page_in
 from federation.models import FailedAttempt, Host, Refusal
@@ -270,11 +269,10 @@ def test_the_history_stores_english_names(browser: Client) -> None:
     assert list(names) == ["Rules", "Contact", "Contact"]
 
 
-def test_an_invitation_is_described_in_english(founder: User) -> None:
-    invitation = Invitation.objects.create(created_by=founder.username)
+def test_a_members_invitation_is_named_in_the_readers_language(browser: Client, bob: User) -> None:
+    User.objects.filter(id=bob.id).update(invitation_id=7)
 
-    with serving_page_in(CODE):
-        assert use_invitation(invitation.code) == f"invitation {invitation.id}"
+    assert f"{translate('invitation')} 7" in browser.get(USERS).text
 
 
 def test_every_stored_code_has_a_label() -> None:
