@@ -272,6 +272,9 @@ class LogEntry(Dated):
     # the affected user's id in the accounts service; 0 for a change to the trends or to domains
     user_id = models.BigIntegerField(db_index=True)
     step = models.CharField(gettext_lazy("Step"), max_length=16, choices=STEP_LABELS)
+    # a `moderation.log_texts.Facts`, or null if the entry has none
+    facts = models.JSONField(null=True)
+    # the moderator's own words, ids, or codes
     detail = models.TextField(default="")
 
     class Meta:

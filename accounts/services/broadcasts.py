@@ -49,8 +49,9 @@ def start_broadcast(user: User, tweet_id: int) -> None:
         lock("accounts", "broadcasts")
         _require_room(tweet.id)
         Broadcast.objects.create(tweet_id=tweet.id, user_id=user.id)
-        detail = f"post {tweet.id}"
-        publish_log_entry("notify_everybody", detail, user_id=None, moderator=user.username)
+        publish_log_entry(
+            "notify_everybody", user_id=None, moderator=user.username, tweet_id=tweet.id
+        )
 
 
 def _require_room(tweet_id: int) -> None:

@@ -4,7 +4,7 @@ from django.utils import timezone
 
 from accounts import permissions
 from accounts.models import User
-from accounts.selectors.roles import MEMBER
+from accounts.selectors.roles import MEMBER, get_role
 from accounts.services.admission import withdraw_admitting_invitation
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.mailing import warn_owner
@@ -27,6 +27,10 @@ def mark_as_left(
         if user.has_left:
             return 0
         require_other_administrator(user, even_if_alone=True)  # somebody must be able to readmit
+        if (role := get_role(user_id)) != MEMBER:
+            publish_log_entry(
+                "set_role", user_id=user_id, moderator=moderator, roles=(role, MEMBER)
+            )
         num_withdrawn = store_role(user, MEMBER)
         withdraw_admitting_invitation(user)
         user.left_at = timezone.now()

@@ -11,7 +11,6 @@ from accounts.selectors.roles import (
     GROUP_PREFIX,
     MEMBER,
     MODERATOR,
-    format_role,
     get_role,
     list_roles,
     select_administrators,
@@ -21,7 +20,6 @@ from accounts.services.mailing import warn_other_administrators, warn_owner
 from accounts.services.moderation_log import publish_log_entry
 from common.database.transactions import atomic, lock
 from common.errors import Conflict, Invalid, no_such
-from common.languages import in_english
 
 _MAIL_KINDS = {
     MEMBER: "role_member",
@@ -41,9 +39,9 @@ def set_role(*, user_id: int, role: str, moderator: str = "") -> int:
         old_role = get_role(user_id)
         if role != old_role:
             warn_owner(_MAIL_KINDS.get(role, "role_other"), user)
-            with in_english():
-                detail = f"from {format_role(old_role)} to {format_role(role)}"
-            publish_log_entry("set_role", detail, user_id=user_id, moderator=moderator)
+            publish_log_entry(
+                "set_role", user_id=user_id, moderator=moderator, roles=(old_role, role)
+            )
         return store_role(user, role)
 
 

@@ -89,6 +89,9 @@ class StaffAdministered(Event):
     moderator: str  # a username
     kind: str  # such as mark_as_left, readmit, delete_account, set_role or notify_everybody
     detail: str = ""
+    old_role: str = ""  # the English names of the roles, if the role has changed
+    new_role: str = ""
+    tweet_id: int | None = None  # the tweet of notify_everybody
     at: datetime
 
 

@@ -14,7 +14,7 @@ from common.ids import parse_id_unless_username
 from grpc_services.clients import enforcement
 from moderation import permissions
 from moderation.admin.forms import moderator_of
-from moderation.log_texts import ACCESS_CHANGES
+from moderation.admin.log_details import describe
 from moderation.models import Case, LogEntry
 
 
@@ -49,10 +49,7 @@ class LogAdmin(LargeTableAdmin):
 
     @admin.display(description=gettext_lazy("Detail"))
     def full_detail(self, entry: LogEntry) -> str:
-        """A detail with values stays English."""
-        if entry.detail in ACCESS_CHANGES:
-            return _(entry.detail)
-        return entry.detail or self.get_empty_value_display()
+        return describe(entry) or self.get_empty_value_display()
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[LogEntry]:
         names = Case.objects.filter(id=OuterRef("user_id")).values("username")

@@ -10,6 +10,7 @@ from common.ids import created_at, new_id
 from grpc_services.clients import enforcement
 from messaging.events import ModerationDecided, ModerationRequested
 from messaging.outbox import publish
+from moderation.log_texts import Facts
 from moderation.models import APPEALED_AT_COLUMN, OPEN_APPEAL, Case, LogEntry
 
 
@@ -49,11 +50,23 @@ def request_moderators(user_id: int) -> None:
 
 
 def log(
-    step: str, detail: str, *, moderator: str, user_id: int, notifies: bool, id: int | None = None
+    step: str,
+    detail: str,
+    *,
+    moderator: str,
+    user_id: int,
+    notifies: bool,
+    id: int | None = None,
+    facts: Facts | None = None,
 ) -> None:
     """Appends to the log. With `notifies`, the affected user gets a notification."""
     entry = LogEntry.objects.create(
-        id=id or new_id(), moderator=moderator, user_id=user_id, step=step, detail=detail
+        id=id or new_id(),
+        moderator=moderator,
+        user_id=user_id,
+        step=step,
+        detail=detail,
+        facts=facts or None,
     )
     if notifies:
         publish(

@@ -15,6 +15,7 @@ from grpc_services.clients.calls import MAX_IDS
 from messaging.events import ReportsClosed
 from messaging.outbox import publish
 from moderation import permissions, selectors
+from moderation.log_texts import Facts
 from moderation.models import (
     ACCOUNT_KINDS,
     OPEN_APPEAL,
@@ -83,7 +84,7 @@ def take_actions(
             num_closed = reports.update(closed_at=now, closed_by=action)
             if kind == Kind.DISMISS and not num_closed:
                 raise Conflict(_("there is no open report to dismiss"))
-            _log(moderator, kind, action, _describe(action, num_closed))
+            _log(moderator, kind, action, _collect_facts(action, num_closed), explanation)
             _notify_reporters(action)
             actions.append(action)
         recount_open_reports_and_appeals(case)
@@ -103,7 +104,7 @@ def undo(moderator: Moderator, *, user_id: int, action_id: int) -> Action:
         if Action.objects.filter(id=action_id, undone_at=None).update(undone_at=now, due_at=now):
             action.reports.update(closed_at=None, closed_by=None)
             recount_open_reports_and_appeals(action.case)
-            _log(moderator, "undo", action, action.kind)
+            _log(moderator, "undo", action, {"kind": action.kind})
     action.undone_at = action.due_at = now
     enforce(action)
     return action
@@ -135,7 +136,7 @@ def _close_appeal(
         lock_case(action.case_id)
         if Action.objects.filter(OPEN_APPEAL, id=action.id).update(response=response, **values):
             recount_open_reports_and_appeals(action.case)
-            _log(moderator, step, action, "; ".join(filter(None, [action.kind, response])))
+            _log(moderator, step, action, {"kind": action.kind}, response)
         action.refresh_from_db()
     if action.appealed_at is None:
         raise Conflict(_("this decision has no appeal"))
@@ -197,21 +198,22 @@ def _get_action(moderator: Moderator, user_id: int, action_id: int) -> Action:
     return action
 
 
-def _describe(action: Action, num_closed: int) -> str:
-    facts = [f"reports closed: {num_closed}"]
+def _collect_facts(action: Action, num_closed: int) -> Facts:
+    facts = Facts(num_closed=num_closed)
     if action.kind != Kind.DISMISS:
-        facts.append(f"reason: {action.reason}")
+        facts["reason"] = action.reason
     if action.ends_at:
-        facts.append(f"until: {action.ends_at:%Y-%m-%d %H:%M} UTC")
+        facts["ends_at"] = action.ends_at.isoformat()
     if action.kind in TWEET_KINDS:
-        facts.append(f"posts: {', '.join(map(str, action.tweet_ids))}")
-    return "; ".join(filter(None, [*facts, action.explanation]))
+        facts["tweet_ids"] = action.tweet_ids
+    return facts
 
 
-def _log(moderator: Moderator, step: str, action: Action, detail: str) -> None:
+def _log(moderator: Moderator, step: str, action: Action, facts: Facts, detail: str = "") -> None:
     log(
         step,
-        f"action {action.id}; {detail}",
+        detail,
+        facts=facts | {"action_id": action.id},
         moderator=moderator.username,
         user_id=action.case_id,
         notifies=action.kind != Kind.DISMISS,

@@ -5,6 +5,7 @@ from common.http.pagination import Page
 from grpc_services.clients import own_data
 from grpc_services.clients.own_data import Row
 from moderation import permissions
+from moderation.log_texts import Facts
 from moderation.permissions import Moderator
 from moderation.services.cases import log, open_case
 
@@ -15,11 +16,17 @@ def open_messages(
     """Logs the access and returns a page of messages, oldest first. The user is not notified."""
     permissions.open_messages.check(moderator)
     page = own_data.get_page("tweets", "messages", user_id=user_id, after_id=after_id)
-    summary = f"messages shown: {len(page.items)}"
+    facts = Facts(num_shown=len(page.items))
     if page.items:
-        summary += f", from {page.items[0]['id']} to {page.items[-1]['id']}"
+        facts |= {"first_id": str(page.items[0]["id"]), "last_id": str(page.items[-1]["id"])}
     with atomic("moderation"):
         open_case(user_id, username)  # the log's admin page reads the username from the case
-        detail = f"{reason}; {summary}"
-        log("open_messages", detail, moderator=moderator.username, user_id=user_id, notifies=False)
+        log(
+            "open_messages",
+            reason,
+            facts=facts,
+            moderator=moderator.username,
+            user_id=user_id,
+            notifies=False,
+        )
     return page

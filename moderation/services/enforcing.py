@@ -52,7 +52,8 @@ def _undo_refused(action: Action, *, reason: str) -> None:
             cases.recount_open_reports_and_appeals(action.case)
             cases.log(
                 "undo",
-                f"action {action.id}; {action.kind} was refused: {reason}",
+                "",
+                facts={"action_id": action.id, "kind": action.kind, "refusal": reason},
                 moderator=action.moderator,
                 user_id=action.case_id,
                 notifies=True,

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from common.database.transactions import atomic
 from grpc_services.clients import enforcement
 from messaging.events import DomainsModerated, StaffActed, StaffAdministered, TrendModerated
+from moderation.log_texts import Facts
 from moderation.models import Action, Case, Kind, LogEntry
 from moderation.services.cases import lock_case, log, open_case, recount_open_reports_and_appeals
 from moderation.services.enforcing import enforce
@@ -42,12 +43,18 @@ def record_administration(events: Sequence[StaffAdministered]) -> None:
         with atomic("moderation"):
             open_case(user_id, standing.username)
     for event in events:
-        _log_once(event, event.detail, user_id=event.user_id or 0)
+        facts = Facts(tweet_id=event.tweet_id) if event.tweet_id else Facts()
+        if event.new_role:
+            facts |= {"old_role": event.old_role, "new_role": event.new_role}
+        _log_once(event, event.detail, facts=facts, user_id=event.user_id or 0)
 
 
 def record_trends(events: Sequence[TrendModerated]) -> None:
     for event in events:
-        _log_once(event, f"post {event.tweet_id}" if event.tweet_id else f"#{event.tag}")
+        if event.tweet_id:
+            _log_once(event, "", facts={"tweet_id": event.tweet_id})
+        else:
+            _log_once(event, f"#{event.tag}")
 
 
 def record_domains(events: Sequence[DomainsModerated]) -> None:
@@ -56,7 +63,11 @@ def record_domains(events: Sequence[DomainsModerated]) -> None:
 
 
 def _log_once(
-    event: TrendModerated | DomainsModerated | StaffAdministered, detail: str, *, user_id: int = 0
+    event: TrendModerated | DomainsModerated | StaffAdministered,
+    detail: str,
+    *,
+    facts: Facts | None = None,
+    user_id: int = 0,
 ) -> None:
     """Logs a change without notifying anybody."""
     with atomic("moderation"):
@@ -65,6 +76,7 @@ def _log_once(
             log(
                 event.kind,
                 detail,
+                facts=facts,
                 id=event.id,
                 moderator=event.moderator,
                 user_id=user_id,

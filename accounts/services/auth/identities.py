@@ -13,6 +13,7 @@ from accounts import selectors
 from accounts.models import Application, Identity, User
 from accounts.oidc.claims import Claims
 from accounts.selectors.auth.identities import has_user
+from accounts.selectors.roles import MEMBER, MODERATOR
 from accounts.services.admission import withdraw_unauthorized_invitations
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.mailing import warn_owner
@@ -161,7 +162,7 @@ def _give_role(user: User, identity: Identity) -> None:
         user.save(update_fields=["is_staff"])
         log.info("single sign-on made user %s a moderator", user.id)
         warn_owner("role_moderator", user)
-        _log_role("from Member to Moderator", user)
+        _log_role(user, MEMBER, MODERATOR)
 
 
 def _take_back_role(user: User, identity: Identity) -> None:
@@ -172,11 +173,11 @@ def _take_back_role(user: User, identity: Identity) -> None:
     if identity.gave_staff and not user.is_superuser:
         user.is_staff = False
         user.save(update_fields=["is_staff"])
-        _log_role("from Moderator to Member", user)
+        _log_role(user, MODERATOR, MEMBER)
     identity.gave_staff = identity.gave_group = False
     withdraw_unauthorized_invitations()
     log.info("single sign-on took back the role of user %s", user.id)
 
 
-def _log_role(detail: str, user: User) -> None:
-    publish_log_entry("set_role", detail, user_id=user.id, moderator="single sign-on")
+def _log_role(user: User, old: str, new: str) -> None:
+    publish_log_entry("set_role", user_id=user.id, moderator="single sign-on", roles=(old, new))

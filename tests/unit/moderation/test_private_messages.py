@@ -16,6 +16,7 @@ from accounts import services as accounts
 from accounts.models import User
 from media.models import Media
 from media.services import claims
+from moderation.admin.log_details import describe
 from moderation.models import LogEntry
 from tests.support.factories import TweetFactory, UserFactory
 from tests.support.features.moderation import QUEUE, CaseAdminClient, actions_against, report
@@ -108,7 +109,8 @@ def test_a_superuser_opens_messages_with_a_reason_which_is_logged(
     assert re.search(r"to\s+@bob", page)
     entry = LogEntry.objects.get()
     assert (entry.moderator, entry.user_id, entry.step) == ("root", author.id, "open_messages")
-    assert entry.detail.startswith("Court order 12; messages shown: 2")
+    assert describe(entry).startswith("messages shown: 2; ")
+    assert describe(entry).endswith("; Court order 12")
     drain()
     assert actions_against(author) == []
 

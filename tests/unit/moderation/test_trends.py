@@ -6,6 +6,7 @@ from django.test import Client
 
 from accounts.models import User
 from common.ids import STATUS_ID_OFFSET
+from moderation.admin.log_details import describe
 from tests.support.factories import UserFactory
 from tests.support.features.moderation import CaseAdminClient
 from tests.support.features.timelines import Person
@@ -71,7 +72,7 @@ def test_both_steps_are_logged(desk: CaseAdminClient, drain: Drain) -> None:
 
     page = desk.client.get(LOG)
 
-    assert [(one.moderator, one.step, one.detail) for one in page.context["cl"].result_list] == [
+    assert [(one.moderator, one.step, describe(one)) for one in page.context["cl"].result_list] == [
         ("mona", "show_trend", "#snow"),
         ("mona", "hide_trend", "#snow"),
     ]
@@ -111,7 +112,7 @@ def test_a_tweet_leaves_the_trends_at_once_and_returns_and_both_are_logged(
 
     drain()
     entries = desk.client.get(LOG).context["cl"].result_list
-    assert [(one.moderator, one.step, one.detail) for one in entries] == [
+    assert [(one.moderator, one.step, describe(one)) for one in entries] == [
         ("mona", "show_trend", f"post {id}"),
         ("mona", "hide_trend", f"post {id}"),
     ]

@@ -15,6 +15,7 @@ from accounts.services.leaving import mark_as_left
 from accounts.services.mailing import queue_mail
 from messaging.codec import decode
 from messaging.models import OutboxEvent
+from moderation.admin.log_details import describe
 from moderation.handlers import HANDLERS
 from moderation.models import Action, LogEntry
 from tests.support.factories import UserFactory
@@ -36,7 +37,7 @@ def _site(db: None, settings: Settings) -> None:
 
 def read_log() -> list[tuple[str, str, int, str]]:
     entries = LogEntry.objects.order_by("id")
-    return list(entries.values_list("moderator", "step", "user_id", "detail"))
+    return [(entry.moderator, entry.step, entry.user_id, describe(entry)) for entry in entries]
 
 
 def read_mails(user: User) -> list[str]:
@@ -134,7 +135,10 @@ def test_an_administrator_who_leaves_gets_one_mail_and_so_do_the_others(
     browser.post(f"{USERS}{ada.id}/mark_as_left/", REASON)
     drain()
 
-    assert read_log() == [("founder", "mark_as_left", ada.id, "Moved away")]
+    assert read_log() == [
+        ("founder", "set_role", ada.id, "from Administrator to Member"),
+        ("founder", "mark_as_left", ada.id, "Moved away"),
+    ]
     [farewell], [warning] = read_mails(ada), read_mails(founder)
     assert "marked as left" in farewell
     assert "@ada is no longer an administrator" in warning

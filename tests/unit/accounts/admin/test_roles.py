@@ -16,6 +16,7 @@ from accounts.models import Identity, User
 from accounts.selectors.roles import MEMBER, MODERATOR, select_administrators
 from accounts.services.roles import set_role
 from common.errors import Conflict
+from moderation.admin.log_details import describe
 from moderation.models import Action, Case, LogEntry
 from moderation.services.enforcing import enforce
 from tests.support.factories import PASSWORD, UserFactory
@@ -159,7 +160,7 @@ def test_a_decision_to_suspend_the_last_administrator_is_undone(founder: User, a
     assert list(select_administrators()) == [founder]
     action = Action.objects.get()
     assert (action.is_lifted, action.due_at) == (True, None)
-    assert "an administrator first" in LogEntry.objects.get(step="undo").detail
+    assert "an administrator first" in describe(LogEntry.objects.get(step="undo"))
 
 
 def test_the_only_member_can_delete_the_account(founder: User, sign_in: SignIn) -> None:

@@ -46,7 +46,6 @@ DJANGOS_WORDS = {"True", "False", "None", "Command", "Control", "Mac"}
 # These hold codes for programs, or stored texts with values.
 ENGLISH_PARTS = (
     ".model-outboxevent :is(.field-routing_key, .field-content)",
-    ".model-logentry :is(.field-content, .field-full_detail .readonly)",
     ".model-refusal .field-reason",
     ".model-group.delete-confirmation #content ul",  # Django's names of the tables of relations
     ".invitation",  # a link
@@ -227,7 +226,7 @@ def test_the_pages_of_federation_have_no_english_word(browser: Client, drain: Dr
 
     assert {f"/admin/federation/host/named/{host}/", f"{rules}import/"} <= pages.keys()
     assert list_english(pages) == {}
-    assert LogEntry.objects.earliest("id").detail == f"{host}: silence"
+    assert read_log(browser)[-1][1] == f"{host}: {translate('Silence')}"
 
 
 def test_the_problems_of_the_site_have_no_english_word() -> None:
@@ -240,20 +239,36 @@ def test_the_problems_of_the_site_have_no_english_word() -> None:
     assert find_english(html) == set()
 
 
-def test_a_decision_is_stored_in_english(case: CaseAdminClient, bob: User) -> None:
+def read_log(browser: Client) -> list[tuple[str, str]]:
+    rows = LexborHTMLParser(browser.get("/admin/moderation/logentry/").text).css("tbody tr")
+    cells = [(row.css_first(".field-step"), row.css_first(".field-content")) for row in rows]
+    return [(step.text(), content.text()) for step, content in cells if step and content]
+
+
+def test_the_log_shows_a_decision_in_the_readers_language(
+    case: CaseAdminClient, browser: Client, settings: Settings
+) -> None:
     action_id = case.act("suspend")
+    step = "Suspended the account"
+    detail = f"action {action_id}; reports closed: 1; reason: Spam or fraud"
 
-    entry = LogEntry.objects.latest("id")
-    assert entry.step == "suspend"
-    assert entry.detail == f"action {action_id}; reports closed: 1; reason: spam"
-    assert translate("Spam or fraud") in case.read()
+    assert read_log(browser)[0] == (translate(step), translate(detail))
+    settings.LANGUAGES = [("en", "English")]
+    settings.LANGUAGE_CODE = "en"
+    assert read_log(browser)[0] == (step, detail)
 
 
-def test_a_new_role_is_logged_in_english(browser: Client, bob: User, drain: Drain) -> None:
+def test_an_earlier_entry_of_the_log_keeps_its_text(browser: Client) -> None:
+    LogEntry.objects.create(id=1, user_id=0, step="set_role", detail="from Member to Editors")
+
+    assert read_log(browser) == [(translate("Changed the role"), "from Member to Editors")]
+
+
+def test_a_new_role_is_logged_for_every_language(browser: Client, bob: User, drain: Drain) -> None:
     submit(browser, f"{USERS}{bob.id}/change/", role="administrator", bio=TEXT)
     drain()
 
-    assert LogEntry.objects.get(step="set_role").detail == "from Member to Administrator"
+    assert read_log(browser)[0][1] == translate("from Member to Administrator")
     assert HistoryEntry.objects.get().change_message == (
         '[{"changed": {"fields": ["the role to Administrator", "Bio"]}}]'
     )

@@ -13,6 +13,7 @@ from accounts.models import (
     User,
 )
 from common.permissions import MODERATORS_GROUP
+from moderation.admin.log_details import describe
 from moderation.models import LogEntry
 from tests.support.servers.loopback_sites import respond
 from tests.support.servers.small_provider import SmallProvider
@@ -45,7 +46,7 @@ def test_the_role_follows_the_groups(provider: SmallProvider, drain: Callable[[]
     assert not Invitation.objects.exists()
     drain()
     entries = LogEntry.objects.filter(moderator="single sign-on").order_by("id")
-    assert [entry.detail for entry in entries] == [
+    assert [describe(entry) for entry in entries] == [
         "from Member to Moderator",
         "from Moderator to Member",
     ]
