@@ -1,9 +1,11 @@
 import re
 
+from django.apps.registry import Apps
 from django.db import migrations, models
+from django.db.backends.base.schema import BaseDatabaseSchemaEditor
 
 
-def link_invitations(apps, schema_editor):
+def link_invitations(apps: Apps, schema_editor: BaseDatabaseSchemaEditor) -> None:
     """Earlier rows have the invitation's note, or "invitation 7" if it had none."""
     database = schema_editor.connection.alias
     users = apps.get_model('accounts', 'User').objects.using(database).exclude(invitation='')

@@ -13,7 +13,9 @@ from moderation.models import Kind, LogEntry, Reason
 
 def describe(entry: LogEntry) -> str:
     """Entries of data formats up to 7 have no facts, and keep their English text."""
-    return "; ".join(filter(None, [*_describe_facts(entry.facts or {}), _describe_detail(entry)]))
+    return "; ".join(
+        filter(None, [*_describe_facts(entry.facts or Facts()), _describe_detail(entry)])
+    )
 
 
 def _describe_facts(facts: Facts) -> Iterator[str]:
