@@ -20,7 +20,7 @@ def link_invitations(apps: Apps, schema_editor: BaseDatabaseSchemaEditor) -> Non
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('accounts', '0057_added_once'),
+        ('accounts', '0058_hiding_index'),
     ]
 
     operations = [
