@@ -26,7 +26,7 @@ from accounts.models.name_words import (
     Words,
 )
 from accounts.models.user_queries import UserQuerySet
-from accounts.passwords import normalize_password
+from accounts.passwords import find_problem, normalize_password
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
 from common.email_domains import with_ascii_domain
 from common.ids import new_id
@@ -71,10 +71,10 @@ class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type:
         user: User = self.named(username or "").get()
         return user
 
-    def create_superuser(self, username: str, email: str, password: str, **_: Any) -> User:
+    def create_superuser(self, username: str, email: str, password: str | None, **_: Any) -> User:
         """Creates a superuser.
 
-        Raises `ValidationError` for a username or e-mail address that registration would refuse.
+        Raises `ValidationError` for values that registration would refuse.
         """
         email = with_ascii_domain(email)
         if self.is_taken(username):
@@ -88,6 +88,8 @@ class UserManager(BaseUserManager["User"].from_queryset(UserQuerySet)):  # type:
         if not email.isascii():
             raise ValidationError(f"email: {email} is not an e-mail address")
         user = User(id=new_id(), username=username, email=email)
+        if password is not None and (problem := find_problem(password, user)):
+            raise ValidationError(f"password: {problem}")
         user.is_staff = user.is_superuser = True
         user.set_password(password)
         user.save(using=self._db)

@@ -52,6 +52,7 @@ def reclaim_account(*, link: str, new_password: str) -> None:
         remove_factors_since(user, since)
         if identity := Identity.objects.filter(user_id=user_id, linked_at__gt=since).first():
             remove_identity(user, identity)
+        passwords.check_new(new_password, user)
         user.password = password_hash
         _restore_email(user, former.email)
         cancel_move(user_id=user_id)

@@ -93,6 +93,8 @@ def create_account(
     permissions.register.check(registration=registration, is_invited=bool(invitation))
     check_domain(email)
     _refuse_taken(email, username, claims)  # before the costly hash
+    if password is not None:
+        passwords.check_new(password, User(username=username), field="password")
     if registration == "approval" and not invitation:
         application = Application(
             email=email.lower(),

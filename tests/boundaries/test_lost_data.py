@@ -26,7 +26,7 @@ pytestmark = pytest.mark.long
 MANAGE = "docker compose run --rm manage"
 ADMIN_FLAGS = "--admin-username dora --admin-email dora@example.com"
 FLAGS = f"--site-name Tea --email-url none {ADMIN_FLAGS}"
-DORA = {"email": "dora@example.com", "password": "password"}
+DORA = {"email": "dora@example.com", "password": "ferry to the islands"}
 ERIN = {"email": "erin@example.com", "password": "not the demo's"}
 ERINS_ANSWERS = ["erin", ERIN["email"], ERIN["password"], ERIN["password"]]
 REFUSAL = "the database has no account, although init has set up this site"
@@ -50,7 +50,7 @@ def installed_host(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Compose
     [commands] = read_commands("Install", "compose.md")
     with compose_host(repository) as host:
         host.run_all(commands[: commands.index(f"{MANAGE} init --compose")])
-        host.inputs = ["password", "password"]
+        host.inputs = [DORA["password"], DORA["password"]]
         host.run(f"{MANAGE} init --compose --domain localhost {FLAGS}")
         host.run(f"{MANAGE} backup /var/backups/microblog")
         yield host
@@ -199,7 +199,7 @@ def lose_database(server: OneServer) -> list[str]:
 def test_a_federating_site_under_systemd_goes_on_in_both_ways() -> None:
     with one_server() as server:
         prepare(server)
-        server.inputs = ["password", "password"]
+        server.inputs = [DORA["password"], DORA["password"]]
         server.run(f"{find_init()} --domain our.example --federation listed {FLAGS}")
         server.run_all(["systemctl start microblog", "systemctl start microblog-backup"])
 
@@ -221,7 +221,7 @@ def test_an_interrupted_init_is_finished_as_printed() -> None:
     with one_server() as server:
         prepare(server)
         (server.home / "var").touch()  # `init` fails after it has written `.env`
-        server.inputs = ["password", "password"]
+        server.inputs = [DORA["password"], DORA["password"]]
         server.run(f"{find_init()} --domain localhost {FLAGS}", status=1)
         (server.home / "var").unlink()
         *_, init = list_commands(server.run(".venv/bin/python manage.py serve --migrate", status=1))

@@ -28,7 +28,7 @@ from twitter_project.installing import system_files
 
 [INSTALL] = read_commands("Install")
 INIT = INSTALL[6]
-DORA = {"email": "dora@example.com", "password": "password"}
+DORA = {"email": "dora@example.com", "password": "ferry to the islands"}
 A_YEAR = "max-age=31536000, public, immutable"
 LONG = pytest.mark.long
 
@@ -128,7 +128,7 @@ def sign_in(site: Site) -> dict[str, str]:
 
 @LONG
 def test_the_installed_site_is_closed_and_keeps_its_secrets(site: Site) -> None:
-    account = {"email": "eve@example.com", "username": "eve", "password": "password"}
+    account = {"email": "eve@example.com", "username": "eve", "password": "ferry to the islands"}
 
     assert site.client.post("/users/register", json=account).status_code == 403
     assert stat.S_IMODE((site.server.home / ".env").stat().st_mode) == 0o600
@@ -214,7 +214,7 @@ def test_doctor_refuses_a_wrong_value_while_the_site_still_runs(site: Site) -> N
 def test_init_refuses_the_database_of_another_site(site: Site, tmp_path: Path) -> None:
     flags = "--domain localhost --site-name x --email-url none --admin-username eve"
     elsewhere = f"env ENV_FILE={tmp_path}/.env DATA_DIR={tmp_path}/var"
-    site.server.inputs = ["", "", "eve@example.com", "password", "password"]
+    site.server.inputs = ["", "", "eve@example.com", DORA["password"], DORA["password"]]
 
     output = site.server.run(f"{elsewhere} .venv/bin/python manage.py init {flags}", status=1)
 

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Route, expect
 
-from tests.support.visitors.browsing import OpenBrowser
+from tests.support.visitors.browsing import PASSWORD, OpenBrowser
 from tests.support.visitors.composing import choose_audience
 from tests.support.visitors.intercepting import intercept
 
@@ -108,7 +108,7 @@ def test_what_was_typed_outlives_the_session(open_browser: OpenBrowser) -> None:
     alice.problems.clear()  # the browser reports the refused request
     alice.page.get_by_role("link", name="Log in again").click()
     expect(alice.page).to_have_url("/login?next=%2Fhome")
-    alice.log_in(alice.username, "pass1234")
+    alice.log_in(alice.username, PASSWORD)
 
     expect(alice.page.get_by_label("What is happening?")).to_have_value("Half a thought")
 

@@ -1,6 +1,7 @@
-"""Creates the first administrator. Only `ask` works before the settings are loaded."""
+"""Creates the first administrator. The module is imported before the settings are loaded."""
 
 from dataclasses import dataclass, field
+from functools import partial
 from io import StringIO
 
 from django.core.exceptions import ImproperlyConfigured, ValidationError
@@ -27,10 +28,12 @@ class Administrator:
 
 
 def ask(questions: Questions) -> Administrator:
+    username = questions.ask("--admin-username", "Administrator's username", _check_username)
+    check_password = partial(_check_password, username=username)
     return Administrator(
-        questions.ask("--admin-username", "Administrator's username", _check_username),
+        username,
         questions.ask("--admin-email", "Administrator's e-mail address", _check_email),
-        questions.ask_password(PASSWORD_VARIABLE, "Administrator's password", _check_password),
+        questions.ask_password(PASSWORD_VARIABLE, "Administrator's password", check_password),
     )
 
 
@@ -81,7 +84,9 @@ def _check_email(name: str, email: str) -> str:
     return email
 
 
-def _check_password(name: str, password: str) -> str:
+def _check_password(name: str, password: str, *, username: str) -> str:
+    from accounts.models import User
+
     try:
         passwords.LengthValidator().validate(password)
     except ValidationError:
@@ -89,4 +94,6 @@ def _check_password(name: str, password: str) -> str:
             f"{name}: must have {password_limits.MIN_LENGTH} to {password_limits.MAX_LENGTH} "
             "characters"
         ) from None
+    if problem := passwords.find_problem(password, User(username=username)):
+        raise ImproperlyConfigured(f"{name}: {problem}")
     return password

@@ -83,5 +83,15 @@ SECURE_HSTS_INCLUDE_SUBDOMAINS = env.bool("SECURE_HSTS_INCLUDE_SUBDOMAINS", Fals
 SECURE_HSTS_PRELOAD = env.bool("SECURE_HSTS_PRELOAD", False)
 ADMIN_TWO_FACTOR = True
 DEMO_LOGINS = env.bool("DEMO_LOGINS", False)
+if not DEMO_LOGINS:  # the examples that run against a test site register with common passwords
+    _VALIDATION = "django.contrib.auth.password_validation"
+    AUTH_PASSWORD_VALIDATORS = [
+        *AUTH_PASSWORD_VALIDATORS,
+        {"NAME": f"{_VALIDATION}.CommonPasswordValidator"},
+        {
+            "NAME": f"{_VALIDATION}.UserAttributeSimilarityValidator",
+            "OPTIONS": {"user_attributes": ["username"]},
+        },
+    ]
 SESSION_COOKIE_SECURE = True
 CSRF_COOKIE_SECURE = True

@@ -10,7 +10,7 @@ from django.core import signing
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from accounts import permissions, selectors
+from accounts import passwords, permissions, selectors
 from accounts.mail import dropped, texts
 from accounts.mail.delivery import Outcome
 from accounts.models import EmailState, Method, QueuedMail, ResetRequest, User
@@ -67,6 +67,7 @@ def reset_password(
     user = helped_user or _get_mailed_link_owner(link)
     method = Method.PASSWORD_LINK if helped_user else Method.RESET_LINK
     if user.two_factor:
+        passwords.check_new(new_password, user)  # before a code is spent
         method = check_second_step(user, proof, ip_address=ip_address)
     try:
         user = set_password(user_id=user.id, new_password=new_password, of_epoch=user.session_epoch)

@@ -218,6 +218,7 @@ def set_password(*, user_id: int, new_password: str, of_epoch: int | None = None
             raise Unauthenticated(_("the session has ended; log in again"))
         if selectors.is_linked(user) and not user.is_superuser:
             raise Conflict(_("this account logs in only by single sign-on, so it has no password"))
+        passwords.check_new(new_password, user)
         user.password = password_hash
         # A pending change of address may come from somebody who stole the old password.
         user.new_email = ""

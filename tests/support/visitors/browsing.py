@@ -11,7 +11,7 @@ from playwright.sync_api import APIResponse, Locator, Page, expect
 from accounts.auth import demo_password
 from deploy.local.pages import read_version_header
 
-PASSWORD = "pass1234"
+PASSWORD = "ferry to the islands"
 # Below a short feed, Home shows the site's newest tweets. Other tests may have used the same words.
 TWEET = "article.tweet:not(#others *)"
 

@@ -130,11 +130,11 @@ class Command(BaseCommand):
         data = folders.find_data_folder()
         existing.check_no_data(data, Path(environ.get("MEDIA_DIR") or data / "media"))
         site_variables = variables.ask(questions)
-        admin = administrator.ask(questions)
         text = env_file.render(site_variables)
 
         environ.update({"EMAIL_URL": "", "EMAIL_FROM": ""} | site_variables)
         command_line.set_up()
+        admin = administrator.ask(questions)  # the settings have the rules for its password
         data_lock.lock_shared()
         servers.check_database(must_be_empty=True)
         servers.check_redis(must_be_empty=True)
