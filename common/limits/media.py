@@ -13,6 +13,7 @@ MAX_VIDEO_BYTES = 250 * MEGABYTE  # animated GIFs, too
 # a "64 megapixel" camera produces 64.2.
 MAX_MEGAPIXELS = 64
 MAX_VIDEO_MEGAPIXELS = 20  # a 6K screen
+MAX_VIDEO_TRACKS = 32
 MAX_VIDEO_SECONDS = 140  # as on X
 MAX_FRAMES = 7500  # applies to an animation, and to a video that exceeds MAX_FRAME_RATE
 MAX_FRAME_RATE = 250

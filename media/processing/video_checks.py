@@ -1,10 +1,12 @@
 """Opens a video with FFmpeg, and checks it quickly enough for a request."""
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
+from typing import BinaryIO
 
 import av
+import av.logging
 from av.container import InputContainer
 
 from common.limits import media as limits
@@ -30,7 +32,7 @@ _MAX_PACKETS = 2 * limits.MAX_FRAME_RATE * limits.MAX_VIDEO_SECONDS
 _CONTAINER_OPTIONS = {
     "protocol_whitelist": "none",  # no file or URL that the video refers to is opened
     "codec_whitelist": ",".join(_VIDEO_DECODERS + _AUDIO_DECODERS),
-    "max_streams": "32",
+    "max_streams": str(limits.MAX_VIDEO_TRACKS),
 }
 
 
@@ -73,17 +75,36 @@ def open_video(
     format = formats.detect(source)
     if format not in (*formats.VIDEO_FORMATS, "gif"):
         raise Refused(UNKNOWN_TYPE_MESSAGE)
-    with (
-        source.open("rb") as file,
-        av.open(
-            file,
-            "r",
-            format=format,
-            options=_DECODER_OPTIONS,
-            container_options=_CONTAINER_OPTIONS,
-        ) as container,
-    ):
-        yield container, _video_of(container), _audio_of(container)
+    with source.open("rb") as file:
+        try:
+            container = _open_container(file, format)
+        except av.error.MemoryError:
+            _check_tracks(file, format)
+            raise
+        with container:
+            yield container, _video_of(container), _audio_of(container)
+
+
+def _open_container(file: BinaryIO, format: str) -> InputContainer:
+    return av.open(
+        file, "r", format=format, options=_DECODER_OPTIONS, container_options=_CONTAINER_OPTIONS
+    )
+
+
+def _check_tracks(file: BinaryIO, format: str) -> None:
+    """FFmpeg reports too many tracks as a lack of memory. Only its log tells them apart."""
+    file.seek(0)
+    av.logging.set_level(av.logging.ERROR)
+    try:
+        with av.logging.Capture() as log, suppress(av.error.MemoryError):
+            _open_container(file, format).close()
+    finally:
+        av.logging.set_level(None)
+    if any("max_streams" in message for _level, _name, message in log):
+        raise Refused(
+            gettext_noop("has too many tracks: a video may have %(limit)s tracks at most"),
+            limit=limits.MAX_VIDEO_TRACKS,
+        )
 
 
 def start_of(container: InputContainer) -> float:

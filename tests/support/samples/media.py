@@ -181,3 +181,12 @@ def _png(width, height, bits, data):
         struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk))
         for chunk in chunks
     )
+
+
+def of_many_tracks():
+    output = io.BytesIO()
+    with av.open(output, "w", format="mp4") as container:
+        streams = [container.add_stream("mpeg4", 10, width=16, height=16) for _ in range(33)]
+        for stream in streams:
+            container.mux(stream.encode(av.VideoFrame(16, 16, "yuv420p")) + stream.encode())
+    return output.getvalue()

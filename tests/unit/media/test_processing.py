@@ -70,6 +70,7 @@ BAD = {
     "ten thousand frames": (samples.gif_of_frames, "7,500 frames"),
     "four hours": (samples.four_hours, "140 seconds"),
     "four hours, unstated": (partial(samples.four_hours, format="webm", live="1"), "140 seconds"),
+    "33 tracks": (samples.of_many_tracks, "32 tracks"),
     "7K": (partial(video, (7000, 3008), frames=1, sound=False), "20 megapixels"),
 }
 
