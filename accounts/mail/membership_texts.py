@@ -10,7 +10,7 @@ _ROLE_SUBJECT = _("Your role on %(site)s has changed")
 _OPEN_ADMIN_TEXT = _("Your settings have the link to the admin: %(url)s/settings")
 _QUESTIONS_TEXT = _("If you have questions, write to us: %(url)s/about/contact")
 _CHECK_TEXT = _(
-    "If you did not expect this, check the roles and the log in the admin: %(url)s/admin/"
+    "If you did not expect this, check the roles and the log in the admin: %(admin_url)s"
 )
 
 MEMBERSHIP_TEXTS = {

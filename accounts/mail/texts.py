@@ -51,6 +51,7 @@ def send(kind: str, *, email: str, username: str, **values: str) -> Outcome:
     """Sends a mail in the active language. `values` fill the other placeholders of its text."""
     site_name = find_site_name() or settings.SITE_NAME
     values |= {"site": site_name, "url": settings.SITE_URL, "username": username}
+    values["admin_url"] = f"{settings.SITE_URL}/{settings.ADMIN_PATH}"
     subject, *paragraphs = (str(text) % values for text in TEXTS[kind])
     return deliver(
         subject,

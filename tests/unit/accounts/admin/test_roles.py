@@ -14,6 +14,7 @@ from selectolax.lexbor import LexborHTMLParser
 from accounts import services
 from accounts.models import Identity, User
 from accounts.selectors.roles import MEMBER, MODERATOR, select_administrators
+from accounts.services.mailing import warn_other_administrators
 from accounts.services.roles import set_role
 from common.errors import Conflict
 from moderation.admin.log_details import describe
@@ -21,6 +22,7 @@ from moderation.models import Action, Case, LogEntry
 from moderation.services.enforcing import enforce
 from tests.support.factories import PASSWORD, UserFactory
 from tests.support.features.factors import enrol
+from tests.support.features.mailbox import deliver
 from tests.support.fixture_types import SignIn
 from tests.support.races import kinds, run_concurrently
 from upkeep.doctor.administrators import check_administrators
@@ -215,3 +217,15 @@ def test_the_last_administrator_keeps_the_factor(
 
     assert client.delete(path).status_code == 409
     assert client.get("/users/me/factors").json()["authenticator"]
+
+
+@pytest.mark.in_process  # reads the mails of this process
+def test_the_mail_about_an_administrator_links_to_the_admins_path(
+    alice: User, settings: Settings
+) -> None:
+    settings.ADMIN_PATH = "office/"
+    other = UserFactory.create(is_staff=True, is_superuser=True, email_state="confirmed")
+
+    warn_other_administrators(alice, is_administrator=True)
+
+    assert f"{settings.SITE_URL}/office/" in deliver()[other.email]
