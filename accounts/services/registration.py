@@ -245,7 +245,7 @@ def _create_user(
             user.save(force_insert=True)
             # An account with this name may have been deleted since `_refuse_taken` ran.
             if FormerUsername.is_former(username):
-                raise _conflict(["username"])
+                raise _former_name_error()
             if claims:
                 add_identity(user, claims)
             if page_language:
@@ -272,16 +272,22 @@ def _create_user(
 
 
 def _refuse_taken(email: str, username: str, claims: Claims | None) -> None:
+    if FormerUsername.is_former(username):
+        raise _former_name_error()
     taken_fields = []
     if User.objects.with_email(email).exists():
         taken_fields.append("email")
     applications = Application.select_named(username)
     if claims:
         applications = applications.exclude(issuer=claims.issuer, subject=claims.subject)
-    if User.objects.is_taken(username) or applications.exists():
+    if User.objects.named(username).exists() or applications.exists():
         taken_fields.append("username")
     if taken_fields:
         raise _conflict(taken_fields)
+
+
+def _former_name_error() -> Conflict:
+    return Conflict.of_field("username", _("was used before and stays taken; choose another"))
 
 
 def _conflict(taken_fields: Collection[str]) -> Conflict:

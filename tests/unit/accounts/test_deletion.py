@@ -8,13 +8,14 @@ from typing import Any
 
 import pytest
 from django.db import connections
+from django.test import Client
 from rest_framework.test import APIClient
 
 from accounts import services
 from accounts.models import Block, Follow, FollowRequest, Mute, Note, TagFollow, User
 from accounts.services import removal
 from common.database.transactions import atomic
-from tests.support.factories import FollowFactory, UserFactory
+from tests.support.factories import PASSWORD, FollowFactory, UserFactory
 from tests.support.features.follows import assert_counters_equal_rows, remove_all_follows
 from tests.support.fixture_types import SignIn
 from tests.support.races import run_concurrently
@@ -170,3 +171,16 @@ def test_concurrent_workers_and_unfollows_leave_exact_counters(
         (users[1].id, users[2].id)
     ]
     assert_counters_equal_rows()
+
+
+def test_the_pages_say_that_the_username_stays_taken(alice: User) -> None:
+    browser = Client()
+    browser.post("/login", {"email": "alice", "password": PASSWORD})
+    assert "Nobody can register this username again" in browser.get("/settings/delete").text
+    services.delete_user(user_id=alice.id)
+
+    form = {"email": alice.email, "username": "Alice", "password": PASSWORD}
+    page = Client().post("/signup", form).text
+
+    assert "was used before and stays taken" in page
+    assert "another account" not in page
