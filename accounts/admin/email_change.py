@@ -9,7 +9,6 @@ from django.utils.translation import gettext_lazy, gettext_noop
 from rest_framework.exceptions import ValidationError
 
 from accounts.admin.member_tasks import MemberTask, ReasonForm
-from accounts.admin.password_link import describe_voided_link
 from accounts.serializers.sessions import EmailField
 from accounts.services import emails
 
@@ -46,4 +45,4 @@ class ChangeEmail(MemberTask):
             "name": self.member,
             "email": values["email"],
         }
-        return self.finish(message + describe_voided_link(self.member))
+        return self.finish(message)

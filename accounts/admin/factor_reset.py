@@ -8,7 +8,6 @@ from django.utils.translation import gettext_lazy, gettext_noop
 
 from accounts import permissions, selectors, services
 from accounts.admin.member_tasks import MemberTask, ReasonForm
-from accounts.admin.password_link import describe_voided_link
 from common.errors import Conflict
 
 
@@ -30,4 +29,4 @@ class ResetFactors(MemberTask):
         message = _("@%(name)s now has no second factor, and is logged out.") % {
             "name": self.member
         }
-        return self.finish(message + describe_voided_link(self.member))
+        return self.finish(message)

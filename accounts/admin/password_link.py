@@ -5,25 +5,15 @@ from typing import Any
 from django import forms
 from django.conf import settings
 from django.http import HttpResponse
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, gettext_noop
 
 from accounts.admin.member_tasks import MemberTask, ReasonForm
-from accounts.models import User
 from accounts.services.auth.password_links import (
     check_link_allowed,
     describe_link_state,
     find_repeated_link,
-    has_exclusive_link,
     make_password_link,
 )
-
-
-def describe_voided_link(member: User) -> str:
-    """Returns a sentence for a task that ends the sessions. `member` must predate that task."""
-    if not has_exclusive_link(member):
-        return ""
-    return " " + _("The password link is void, so make another one.")
 
 
 class LinkForm(ReasonForm):
@@ -33,7 +23,7 @@ class LinkForm(ReasonForm):
         help_text=gettext_lazy(
             "The old password stops working at once, and no other link is mailed while yours is "
             "open. If the thief has changed the e-mail address or added a second factor, undo that "
-            "next, and then make another link."
+            "next."
         ),
     )
 

@@ -23,6 +23,8 @@ from common.times import format_time, parse_time
 _SALT = "accounts.password_links"
 # A repeated request gets a newly signed token, which outlives the first one by this time at most.
 _REPEAT_PERIOD = timedelta(minutes=1)
+# These steps end the sessions, but belong to the same help as the link, so they do not void it.
+_FURTHER_HELP = (Intervention.REMOVED_FACTORS, Intervention.CHANGED_EMAIL)
 
 
 def check_link_allowed(user: User, *, maker: User) -> None:
@@ -96,11 +98,21 @@ def _sign(user: User, maker: User) -> str:
     return signing.dumps([user.id, user.session_epoch, maker.id], salt=_SALT)
 
 
+def _is_open(user: User, epoch: int) -> bool:
+    """Returns whether only further help has ended the sessions since a link of that epoch."""
+    helped_epochs = {
+        record["epoch"]
+        for record in user.interventions or ()
+        if record["kind"] in _FURTHER_HELP and record["epoch"] > epoch
+    }
+    return user.session_epoch == epoch + len(helped_epochs)
+
+
 def has_exclusive_link(user: User) -> bool:
     """Returns whether a link for a stolen account is open. A mailed link would then void it."""
     return any(
         record["kind"] == Intervention.DISABLED_PASSWORD
-        and record["epoch"] == user.session_epoch
+        and _is_open(user, record["epoch"])
         and parse_time(record["made_at"]) > timezone.now() - PASSWORD_LINK_LIFETIME
         for record in user.interventions or ()
     )
@@ -112,8 +124,10 @@ def find_password_link_owner(link: str) -> User | None:
         user_id, epoch, maker_id = signing.loads(link, salt=_SALT, max_age=PASSWORD_LINK_LIFETIME)
     except signing.BadSignature:
         return None
-    user: User | None = User.objects.members().filter(id=user_id, session_epoch=epoch).first()
+    user: User | None = User.objects.members().filter(id=user_id).first()
     is_authorized = select_administrators().filter(id=maker_id).exists()
-    if user is None or not is_authorized or not selectors.may_use_password(user):
+    if user is None or not _is_open(user, epoch):
+        raise texts.outdated_link_error()
+    if not is_authorized or not selectors.may_use_password(user):
         raise texts.outdated_link_error()
     return user

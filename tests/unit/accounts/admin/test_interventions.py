@@ -85,15 +85,6 @@ def test_a_thief_loses_the_password_and_gets_no_link_by_mail(
     assert "/forgot?link=" in ask_for_link(api, alice)
 
 
-def test_removing_the_factors_says_that_it_voids_the_link(browser: Client, alice: User) -> None:
-    enrol(alice)
-    lock_thief_out(browser, alice)
-
-    page = browser.post(f"{USERS}{alice.id}/reset_factors/", REASON, follow=True)
-
-    assert "The password link is void" in page.text
-
-
 def test_the_checkbox_is_inside_its_label(browser: Client, alice: User) -> None:
     page = LexborHTMLParser(browser.get(f"{USERS}{alice.id}/password_link/").text)
 

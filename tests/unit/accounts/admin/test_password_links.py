@@ -244,3 +244,29 @@ def test_the_list_of_sessions_keeps_the_notice(browser: Client, alice: User) -> 
     member.post("/login", {"email": alice.email, "password": PASSWORD})
 
     assert NOTICE in member.get("/settings/sessions").text
+
+
+@pytest.mark.parametrize(
+    ("task", "form"), [("reset_factors", {}), ("change_email", {"email": "new@example.com"})]
+)
+def test_the_link_survives_further_help_and_works_once(
+    browser: Client, alice: User, task: str, form: dict[str, str]
+) -> None:
+    codes = enrol(alice).recovery_codes
+    link = make_link(browser, alice)
+
+    url = f"/admin/accounts/user/{alice.id}/{task}/"
+    assert browser.post(url, form | {"reason": "She called."}).status_code == 302
+
+    assert use_link(link, code=codes[0]).status_code == 200
+    assert_refused(use_link(link, code=codes[1]), 422, "link")
+
+
+def test_further_help_revives_no_void_link(browser: Client, alice: User) -> None:
+    enrol(alice)
+    link = make_link(browser, alice)
+    services.end_sessions(user_id=alice.id)
+
+    services.reset_factors(user_id=alice.id, maker="founder")
+
+    assert_refused(use_link(link), 422, "link")

@@ -46,10 +46,12 @@ def test_an_administrator_recovers_the_account_after_15_days(browser, dora, drai
 
     post(browser, dora, "unlink_sso")
     assert "/forgot" not in deliver()[THIEFS]
-    lock_thief_out(browser, dora)
-    assert "make another one" in post(browser, dora, "change_email", email=OWN)
-    post(browser, dora, "reset_factors")
     form = {"link": lock_thief_out(browser, dora), "new_password": NEW_PASSWORD}
+    post(browser, dora, "reset_factors")
+    Client().post("/forgot", {"email": THIEFS})
+    services.mail_links()
+    assert "/forgot?link=" not in deliver()[THIEFS]
+    post(browser, dora, "change_email", email=OWN)
     home = Client().post("/forgot", form, follow=True).text
 
     assert "@founder unlinked single sign-on from your account" in home
