@@ -16,6 +16,13 @@ FACTOR_TEXTS = {
         _("The account @%(username)s now needs a second factor to log in."),
         _SECURITY_TEXT,
     ),
+    "factor_reclaimable": (
+        _("Two-step log-in is on for %(site)s"),
+        _("The account @%(username)s now needs a second factor to log in."),
+        _("This was not me: take the account back within 14 days of the change:"),
+        "%(url)s/reclaim?link=%(link)s",
+        _("If you changed it yourself, delete this e-mail, because its link opens your account."),
+    ),
     "two_factor_off": (
         _("Two-step log-in is off for %(site)s"),
         _("All second factors of @%(username)s were removed. A log-in no longer asks for one."),

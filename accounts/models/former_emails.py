@@ -8,7 +8,7 @@ from django.utils import timezone
 
 
 class FormerEmail(models.Model):
-    """A trusted address that was replaced. See `accounts.services.reclaiming`."""
+    """The trusted address before a change that a thief may have made. See `services.reclaiming`."""
 
     id = models.BigIntegerField(primary_key=True)
     user_id = models.BigIntegerField(db_index=True)
@@ -16,6 +16,8 @@ class FormerEmail(models.Model):
     replaced_at = models.DateTimeField(default=timezone.now, db_index=True)
     # true if the mailbox can take the account back
     has_link = models.BooleanField()
+    # true if the address stayed, and the change was a first factor
+    is_for_factor = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         indexes: ClassVar = [models.Index(Lower("email"), name="accounts_formeremail_email")]

@@ -15,6 +15,8 @@ class FormerUsername(models.Model):
     username = models.TextField(default="", db_default="")
     # true if moderators took the name away, so that only the admin finds the account by it
     is_revoked = models.BooleanField(default=False, db_default=False)
+    # when the account gave the name up; null if taking the account back must not restore it
+    replaced_at = models.DateTimeField(null=True)
 
     class Meta:
         indexes: ClassVar = [models.Index(fields=["user_id"], name="accounts_formername_owner")]

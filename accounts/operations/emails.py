@@ -125,5 +125,5 @@ def read_reclaim_link(caller: NoToken, link: str) -> Json:
 
 @operation("POST", internal=True, rate="login", body=ReclaimBody)
 def reclaim_account(caller: NoToken, link: str, new_password: str) -> None:
-    """Undoes a change of address, by the link that the former address got."""
+    """Undoes a change of address or a first factor, by the link in the mail about it."""
     reclaiming.reclaim_account(link=link, new_password=new_password)

@@ -20,9 +20,27 @@ def keep_replaced_by_owner(user: User) -> None:
     """
     if earlier := find_reclaimable(user_id=user.id, email=user.new_email):
         select_later(earlier).delete()
-        earlier.delete()
+        if user.two_factor and _may_reclaim(user):  # the factor may be the thief's
+            _renew_for_factor(earlier)
+        else:
+            earlier.delete()
     else:
         _keep(user, has_link=_may_reclaim(user))
+
+
+def keep_for_first_factor(user: User) -> None:
+    """Lets the locked user's mailbox undo the factor that has just turned two-step log-in on."""
+    if not _may_reclaim(user):
+        return
+    if earlier := find_reclaimable(user_id=user.id, email=user.email, is_for_factor=True):
+        _renew_for_factor(earlier)
+    else:
+        _keep(user, has_link=True, is_for_factor=True)
+
+
+def _renew_for_factor(former: FormerEmail) -> None:
+    former.is_for_factor, former.replaced_at = True, timezone.now()
+    former.save()
 
 
 def keep_replaced_by_staff(user: User) -> None:
@@ -48,10 +66,14 @@ def prune_former_emails() -> int:
     return prune(FormerEmail.objects.filter(replaced_at__lt=expiry), by="replaced_at")
 
 
-def _keep(user: User, *, has_link: bool) -> None:
+def _keep(user: User, *, has_link: bool, is_for_factor: bool = False) -> None:
     if user.has_trusted_email:
         FormerEmail.objects.create(
-            id=new_id(), user_id=user.id, email=user.email, has_link=has_link
+            id=new_id(),
+            user_id=user.id,
+            email=user.email,
+            has_link=has_link,
+            is_for_factor=is_for_factor,
         )
 
 

@@ -63,6 +63,8 @@ _MEMBERS_KINDS = {
     *("registered", "corrected", "confirm", "approved", "approved_verified", "unlinked"),
     *UNREAD_KINDS.values(),
 }
+# The texts that replace these mails if the mailbox can take the account back.
+_RECLAIMING_KINDS = {"changed": "reclaimable", "two_factor_on": "factor_reclaimable"}
 
 
 def check_mail_rate(*, email: str, username: str, ip_address: str | None) -> None:
@@ -190,11 +192,13 @@ def _send_by_kind(mail: QueuedMail) -> Outcome:
         return texts.send(mail.kind, email=mail.email, username=user.username, link=link)
     if mail.kind in UNREAD_KINDS.values():
         return _send_unread(mail)
-    if mail.kind == "changed" and (
-        former := find_reclaimable(user_id=mail.user_id or 0, email=mail.email)
+    if (kind := _RECLAIMING_KINDS.get(mail.kind)) and (
+        former := find_reclaimable(
+            user_id=mail.user_id or 0, email=mail.email, is_for_factor=mail.kind != "changed"
+        )
     ):
         link = texts.make_reclaim_link(former.id)
-        return texts.send("reclaimable", email=mail.email, username=mail.username, link=link)
+        return texts.send(kind, email=mail.email, username=mail.username, link=link)
     purpose = texts.LINKING if mail.kind == "linking" else texts.CONFIRMING
     link = texts.make_link(mail.user_id, mail.email, purpose) if mail.user_id else ""
     return texts.send(mail.kind, email=mail.email, username=mail.username, link=link)

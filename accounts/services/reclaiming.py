@@ -1,4 +1,4 @@
-"""Lets a former mailbox take an account back from somebody who has changed its address.
+"""Lets a mailbox take an account back from a thief who has changed its address or added a factor.
 
 The link names a `FormerEmail` and not the session epoch, so it survives whatever a thief changes.
 Using it deletes all later rows, so the oldest address wins.
@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from accounts import passwords, permissions
 from accounts.mail import texts
 from accounts.models import EmailState, FormerEmail, Identity, User
-from accounts.selectors.former_emails import select_former_emails
+from accounts.selectors.former_emails import select_reclaimable
 from accounts.services.auth.factors import remove_factors_since
 from accounts.services.auth.identities import remove_identity
 from accounts.services.auth.revocations import end_all_sessions
@@ -19,6 +19,7 @@ from accounts.services.emails import release_unconfirmed
 from accounts.services.former_emails import select_later
 from accounts.services.mailing import warn_owner
 from accounts.services.moving import cancel_move
+from accounts.services.renaming import undo_renaming_since
 from common.database.transactions import atomic, violates_constraint
 from common.errors import Conflict
 from common.limits.periods import FORMER_EMAIL_RETENTION
@@ -37,7 +38,7 @@ def get_reclaimable_user(link: str) -> User:
 
 
 def reclaim_account(*, link: str, new_password: str) -> None:
-    """Restores the address, and sets the password. It starts no session, as a factor may remain."""
+    """Restores address and name, and sets the password. No session starts: a factor may remain."""
     former_id = texts.read_reclaim_link(link)
     user_id = _get_former_email(former_id).user_id
     password_hash = passwords.encode(new_password)
@@ -52,17 +53,18 @@ def reclaim_account(*, link: str, new_password: str) -> None:
         remove_factors_since(user, since)
         if identity := Identity.objects.filter(user_id=user_id, linked_at__gt=since).first():
             remove_identity(user, identity)
-        passwords.check_new(new_password, user)
         user.password = password_hash
         _restore_email(user, former.email)
+        undo_renaming_since(user, since)
+        passwords.check_new(new_password, user)  # against the restored name
         cancel_move(user_id=user_id)
         select_later(former).delete()
-        former.delete()
+        FormerEmail.objects.filter(user_id=user_id, email__iexact=former.email).delete()
         outbox.publish(UserReclaimed(id=user_id, at=timezone.now()), service="accounts")
 
 
 def _get_former_email(id: int) -> FormerEmail:
-    former = select_former_emails().filter(id=id, has_link=True).first()
+    former = select_reclaimable().filter(id=id).first()
     if former is None:
         raise texts.outdated_link_error()
     return former

@@ -1,7 +1,7 @@
 """Changes usernames. An account keeps its former names, so no name passes to another account."""
 
 import math
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from django.db import IntegrityError
 from django.utils import timezone
@@ -57,6 +57,23 @@ def rename_by_staff(*, user_id: int, username: str, moderator: str) -> None:
             _log("rename", user_id, moderator)
 
 
+def undo_renaming_since(user: User, moment: datetime) -> None:
+    """Gives the locked user the name of that time, and lets them change it again at once.
+
+    A name that moderators took away does not come back.
+    """
+    if user.renamed_at is None or user.renamed_at <= moment:
+        return
+    names = FormerUsername.objects.filter(user_id=user.id, replaced_at__gt=moment)
+    if former := names.order_by("replaced_at").first():  # a change of case leaves no row
+        if former.is_revoked:
+            return
+        _rename(user, former.username, by_staff=False)
+        names.update(replaced_at=None)
+    user.renamed_at = None
+    user.save(update_fields=["renamed_at"])
+
+
 def revoke_former_names(*, user_id: int, moderator: str) -> None:
     with atomic("accounts"):
         if FormerUsername.objects.filter(user_id=user_id, is_revoked=False).update(is_revoked=True):
@@ -94,6 +111,7 @@ def _rename(user: User, username: str, *, by_staff: bool) -> None:
     former = FormerUsername.of(user.username)
     former.user_id, former.username, former.is_revoked = user.id, user.username, by_staff
     user.username, user.renamed_at = username, timezone.now()
+    former.replaced_at = user.renamed_at
     try:
         user.save(update_fields=["username", "renamed_at"])
     except IntegrityError:

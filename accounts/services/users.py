@@ -133,7 +133,9 @@ def forget_private_rows(user_id: int) -> None:
     """Clears a deleted account's rows. The audit uses it for those that earlier versions left."""
     LastUnreadMail.objects.filter(user_id=user_id).delete()
     Identity.objects.filter(user_id=user_id).delete()
-    FormerUsername.objects.filter(user_id=user_id).update(user_id=None, username="")
+    FormerUsername.objects.filter(user_id=user_id).update(
+        user_id=None, username="", replaced_at=None
+    )
     # The admin's history repeats the username, and its reasons may describe the person.
     LogEntry.objects.filter(
         content_type__app_label="accounts", content_type__model="user", object_id=str(user_id)

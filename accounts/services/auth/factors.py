@@ -24,6 +24,7 @@ from accounts.services.auth.sessions import (
     lock_session_owner,
     start_session,
 )
+from accounts.services.former_emails import keep_for_first_factor
 from accounts.services.interventions import record_intervention
 from accounts.services.mailing import warn_owner
 from accounts.services.roles import require_other_administrator
@@ -217,7 +218,9 @@ def _check_passkey_limit(user: User) -> None:
 
 def _finish_adding(user: User, current: CurrentSession, *, mail: str) -> Activation | None:
     if not user.two_factor:
-        return _activate(user, current)
+        activation = _activate(user, current)
+        keep_for_first_factor(user)
+        return activation
     warn_owner(mail, user)
     return None
 
