@@ -1,4 +1,4 @@
-from federation.models.deliveries import DURABLE_KINDS, Delivery, Hold, Kind, Wait
+from federation.models.deliveries import DURABLE_KINDS, REMOVAL_KINDS, Delivery, Hold, Kind, Wait
 from federation.models.fills import Fill
 from federation.models.hosts import (
     DEAD_AFTER,
@@ -11,7 +11,15 @@ from federation.models.hosts import (
     Severity,
 )
 from federation.models.imports import Failure, ImportLookup
-from federation.models.local import SITE_ID, Addressee, Holder, Key, SharedTweet, SiteState
+from federation.models.local import (
+    SITE_ID,
+    Addressee,
+    Exclusion,
+    Holder,
+    Key,
+    SharedTweet,
+    SiteState,
+)
 from federation.models.polls import PollUpdate
 from federation.models.remote import (
     Actor,

@@ -40,6 +40,8 @@ DURABLE_KINDS = frozenset(Kind) - {
     Kind.VOTE,
     Kind.QUOTE_REQUEST,
 }
+# These take a person out of the readers of their sender's posts for followers.
+REMOVAL_KINDS = (Kind.REJECT, Kind.BLOCK)
 
 
 class Wait(models.TextChoices):
@@ -51,6 +53,7 @@ class Wait(models.TextChoices):
     CONFIRMATION = "confirmation"  # it is a short block, which may turn out to be needless
     SPACING = "spacing"  # its host may still be applying an activity that it builds on
     CONSENT = "consent"  # it repeats a request to quote, which may get its response meanwhile
+    REMOVAL = "removal"  # it is for followers, and its host has not learnt of a removed one
 
 
 class Delivery(models.Model):
@@ -92,7 +95,14 @@ class Delivery(models.Model):
                 fields=("subject_id", "kind", "version", "inbox"), name="federation_delivery_once"
             ),
         )
-        indexes = (models.Index(fields=("lane_id", "id"), name="federation_delivery_lane"),)
+        indexes = (
+            models.Index(fields=("lane_id", "id"), name="federation_delivery_lane"),
+            models.Index(
+                fields=("sender_id",),
+                condition=models.Q(kind__in=REMOVAL_KINDS),
+                name="federation_delivery_removal",
+            ),
+        )
 
     def __str__(self) -> str:
         return f"{self.kind} {self.subject_id}"

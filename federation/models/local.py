@@ -54,6 +54,24 @@ class Holder(models.Model):
         return f"{self.host} holds {self.user_id}"
 
 
+class Exclusion(models.Model):
+    """Records that a user has refused, removed or blocked somebody whose inbox is on the host.
+
+    The row outlasts the block and the person, because the host may still count their follow.
+    """
+
+    user_id = models.BigIntegerField()
+    host = models.TextField()
+
+    class Meta:
+        constraints = (
+            models.UniqueConstraint(fields=("user_id", "host"), name="federation_exclusion_once"),
+        )
+
+    def __str__(self) -> str:
+        return f"{self.user_id} excludes somebody on {self.host}"
+
+
 class SharedTweet(models.Model):
     """A tweet or repost that may have left the site. Others cause no `Update` or `Delete`."""
 

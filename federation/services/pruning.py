@@ -14,6 +14,7 @@ from federation.models import (
     Addressee,
     BarredActor,
     Delivery,
+    Exclusion,
     FailedAttempt,
     FailingInbox,
     Fill,
@@ -49,6 +50,7 @@ _USERS_PER_CALL = 20
 _USER_TABLES: tuple[tuple[type[Model], str], ...] = (
     (Follower, "user_id"),
     (Holder, "user_id"),
+    (Exclusion, "user_id"),
     (SentBlock, "user_id"),
     (SentLike, "user_id"),
     (SentFollow, "user_id"),

@@ -78,6 +78,8 @@ def test_the_rows_that_older_processes_left_beside_format_7_are_completed(
     ) == {("jurgen muller juergen mueller", "It begins, and it ends.")}
     assert database.query("SELECT id FROM federation_stamp") == stamp_ids
     assert database.query("SELECT first_id FROM tweets_completion") == {(newest_tweet_id + 1,)}
+    holders = database.query("SELECT user_id, host FROM federation_holder")
+    assert database.query("SELECT user_id, host FROM federation_exclusion") >= holders > set()
 
 
 def test_an_index_that_an_interrupted_upgrade_left_is_built_again(

@@ -15,6 +15,7 @@ from common.errors import NotFound
 from federation.models import (
     SITE_ID,
     Actor,
+    Exclusion,
     Follower,
     Holder,
     Incoming,
@@ -33,7 +34,7 @@ from upkeep.auditing.checks import Check, CheckedPage, Finding, pages
 type _States = dict[Pair, bool]
 
 PAGE_SIZE = 500
-_USER_MODELS = (Follower, Holder, Key, SentBlock, SharedTweet)
+_USER_MODELS = (Exclusion, Follower, Holder, Key, SentBlock, SharedTweet)
 
 _NO_ACTOR = "has an account but no actor"
 _NO_ACCOUNT = "has an actor but no account"

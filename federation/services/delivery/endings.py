@@ -14,7 +14,6 @@ from common.database.transactions import atomic
 from federation.models import Actor, Delivery, Kind, SentBlock, Wait
 from federation.services.delivery import following, waiting
 
-KINDS = (Kind.REJECT, Kind.BLOCK)
 # A server that obeys the `Reject` has this long to confirm it with an `Undo` of its `Follow`.
 CONFIRMATION_WAIT = timedelta(seconds=30)
 # The `version` of a short block's delivery says how far it has come.

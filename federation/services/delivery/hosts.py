@@ -146,7 +146,8 @@ def retry(names: Collection[str]) -> None:
 def _end_pauses(name: str, resumable: QuerySet[FailingInbox]) -> None:
     waiting.lock(name)
     paused_inboxes = resumable.filter(host=name, paused_until__isnull=False)
-    waiting.end_waits(name, Q(waits_for=Wait.PAUSE, inbox__in=paused_inboxes.values("url")))
+    is_paused = Q(waits_for=Wait.PAUSE, inbox__in=paused_inboxes.values("url"))
+    waiting.end_waits(name, is_paused | Q(waits_for=Wait.REMOVAL))
     paused_inboxes.update(paused_until=timezone.now())
     wake(Lane.objects.filter(host=name))
 

@@ -14,8 +14,10 @@ from common.limits.periods import DURABLE_DELIVERY_LIFETIME
 from federation.models import (
     DEAD_AFTER,
     DURABLE_KINDS,
+    REMOVAL_KINDS,
     Actor,
     Delivery,
+    Exclusion,
     Follower,
     Holder,
     Host,
@@ -132,6 +134,9 @@ def queue_for_actor(actor: Actor, *kinds: Kind, **columns: int | str) -> None:
     ]
     with atomic("federation"):
         waiting.put_kept_first(queue(deliveries))
+        if any(kind in REMOVAL_KINDS for kind in kinds):
+            row = Exclusion(user_id=columns["sender_id"], host=uris.host_of_stored(actor.inbox))
+            Exclusion.objects.bulk_create([row], ignore_conflicts=True)
 
 
 def _choose_inbox(actor: Actor, kind: Kind) -> str:

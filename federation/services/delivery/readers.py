@@ -5,14 +5,16 @@ who has ever asked to follow its author.
 """
 
 from collections.abc import Collection, Mapping, Sequence
+from itertools import batched
 
 from common.database.transactions import atomic
-from federation.models import Actor, Delivery, Follower
+from federation.models import Actor, Delivery, Exclusion, Follower
+from federation.protocol import uris
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
 from federation.services.delivery import queueing
 
-# A host with more readers of a post gets it at its shared inbox.
+# A host with more readers of a post gets it at its shared inbox, unless that is unsafe.
 MAX_PERSONAL_COPIES = 100
 
 
@@ -51,14 +53,26 @@ def _list_own_inboxes(entry: SharedEntry, inbox: str) -> dict[str, str]:
         follows = Follower.objects.filter(user_id=entry.sender_id, inbox=inbox, is_accepted=True)
         pairs = follows.values_list("actor__uri", "actor__own_inbox")
         inboxes |= dict(pairs[: MAX_PERSONAL_COPIES + 1])
-    is_possible = {"", inbox}.isdisjoint(inboxes.values())
-    return inboxes if is_possible and len(inboxes) <= MAX_PERSONAL_COPIES else {}
+        if len(inboxes) > MAX_PERSONAL_COPIES:
+            if not _has_excluded_people(entry.sender_id, inbox):
+                return {}
+            inboxes |= dict(pairs)
+    return inboxes if {"", inbox}.isdisjoint(inboxes.values()) else {}
+
+
+def _has_excluded_people(user_id: int, inbox: str) -> bool:
+    """Returns whether the inbox's server may count somebody as a follower who is none."""
+    return (
+        Exclusion.objects.filter(user_id=user_id, host=uris.host_of_stored(inbox)).exists()
+        or Follower.objects.filter(user_id=user_id, inbox=inbox, is_accepted=False).exists()
+    )
 
 
 def _queue_copies(row: Delivery, inboxes: Mapping[str, str]) -> None:
     names = ("kind", "sender_id", "subject_id", "version", "expires_at")
     columns = {name: getattr(row, name) for name in names}
-    copies = [Delivery(inbox=inbox, actor_uri=uri, **columns) for uri, inbox in inboxes.items()]
+    copies = (Delivery(inbox=inbox, actor_uri=uri, **columns) for uri, inbox in inboxes.items())
     with atomic("federation"):
         row.delete()
-        queueing.queue(copies, even_if_dead=True)
+        for batch in batched(copies, queueing.SLICE_SIZE):
+            queueing.queue(batch, even_if_dead=True)

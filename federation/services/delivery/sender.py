@@ -11,7 +11,16 @@ from django.utils import timezone
 
 from common.observability.metrics import FEDERATION_DELIVERIES
 from common.outgoing import client as outgoing
-from federation.models import DURABLE_KINDS, Delivery, FailedAttempt, Host, Job, Lane, Wait
+from federation.models import (
+    DURABLE_KINDS,
+    REMOVAL_KINDS,
+    Delivery,
+    FailedAttempt,
+    Host,
+    Job,
+    Lane,
+    Wait,
+)
 from federation.protocol import signatures, uris
 from federation.protocol.notes import SharedEntry
 from federation.selectors import inboxes, policies
@@ -156,7 +165,7 @@ def _hold_back(heads: Sequence[Delivery], paused_inboxes: Collection[str]) -> li
             hosts.step_aside(row)
         elif quotes.is_needless_repeat(row):
             row.delete()
-        elif row.kind not in endings.KINDS or endings.prepare(row):
+        elif row.kind not in REMOVAL_KINDS or endings.prepare(row):
             ready_rows.append(row)
     return ready_rows
 

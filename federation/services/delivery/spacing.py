@@ -8,13 +8,14 @@ that needs one of these topics waits in the side lane, and meanwhile holds its o
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from django.db import connections
 from django.db.models import Exists, F, OuterRef, Q
 from django.utils import timezone
 
 from common.database.transactions import alias, atomic, execute_with_values
-from federation.models import Delivery, Hold, Kind, ReceivedActivity, Wait
+from federation.models import REMOVAL_KINDS, Delivery, Hold, Kind, ReceivedActivity, Wait
 from federation.protocol import uris
 from federation.protocol.notes import SharedEntry
 from federation.services.delivery import waiting
@@ -52,24 +53,35 @@ _REACTION_KINDS = (Kind.LIKE, Kind.UNDO_LIKE, Kind.ANNOUNCE, Kind.UNDO_ANNOUNCE)
 _HOLD_SQL = "INSERT INTO federation_hold (topic, delivery_id, activity, until) {rows}"
 
 
+class _RemovalTimes(NamedTuple):
+    blocks: list[datetime]  # of short blocks that wait for a confirmation
+    retries: list[datetime]  # of removals whose inbox has failed
+
+
 def hold_back(heads: Sequence[Delivery], entries: Mapping[int, SharedEntry]) -> list[Delivery]:
     """Returns the deliveries that may go now, and sets the others aside. `entries` is by row."""
     needs = {
         row.id: _list_needs(row, entries.get(row.id)) for row in heads if row.num_waits < MAX_WAITS
     }
     ends = _find_ends(set().union(*needs.values()))
-    posts = [row for row in heads if row.id in needs and _is_for_followers(entries.get(row.id))]
-    block_times = _find_unsent_blocks(posts) if posts else {}
+    posts = [row for row in heads if _is_for_followers(entries.get(row.id))]
+    removals = _find_unsent_removals(posts) if posts else {}
     ready_rows = []
     for row in heads:
         times = [
             end
             for topic in needs.get(row.id, ())
             for hold, end in ends[topic]
-            if hold.delivery_id < row.id and hold.activity != _name_activity(row)
+            # A post that has waited for a removal may be older than the removal.
+            if (hold.delivery_id < row.id or topic.startswith("readers "))
+            and hold.activity != _name_activity(row)
         ]
+        block_times, retry_times = removals.get(row.id, ((), ()))
+        if retry_times:
+            # This wait may take days. So it has no limit, and keeps no `Delete` waiting behind it.
+            waiting.set_aside(row, _select_same_activity(row), Wait.REMOVAL, max(retry_times))
         # The holds come first, because the host may confirm a removal while they last.
-        if times := times or block_times.get(row.id, []):
+        elif times := times or [*block_times]:
             _set_aside(row, entries.get(row.id), max(times))
         else:
             ready_rows.append(row)
@@ -112,34 +124,42 @@ def _is_for_followers(entry: SharedEntry | None) -> bool:
     return entry is not None and entry.is_restricted and not entry.is_direct
 
 
-def _find_unsent_blocks(posts: Collection[Delivery]) -> dict[int, list[datetime]]:
-    """Returns, by delivery id, when the sender's short blocks for that host stop waiting.
+def _find_unsent_removals(posts: Collection[Delivery]) -> dict[int, _RemovalTimes]:
+    """Returns, by delivery id, when the sender's removals of people on that host are sent next.
 
-    A host that has not confirmed the `Reject` may still show a post to the removed follower.
+    Until they arrive, the host may still show a post to the removed follower.
     """
-    lane_ids = {row.id: waiting.side_lane_id(uris.host_of_stored(row.inbox)) for row in posts}
     confirmations = ReceivedActivity.objects.filter(
         actor__uri=OuterRef("actor_uri"), uri=OuterRef("follow_uri"), undone_at__isnull=False
     )
-    blocks = Delivery.objects.filter(
-        ~Exists(confirmations),
-        lane_id__in=lane_ids.values(),
-        kind=Kind.BLOCK,
-        waits_for=Wait.CONFIRMATION,
+    # After several 500s, a removal returns to its lane behind the posts.
+    has_returned = Q(waits_for="", num_errors__gt=0)
+    removals = Delivery.objects.filter(
+        Q(waits_for__in=(Wait.CONFIRMATION, Wait.PAUSE)) | has_returned,
+        ~Exists(confirmations.exclude(uri="")),
+        sender_id__in={row.sender_id for row in posts},
+        kind__in=REMOVAL_KINDS,
     )
-    times = defaultdict(list)
-    for block in blocks:
-        if block.waits_until:
-            times[block.sender_id, block.lane_id].append(block.waits_until)
-    return {row.id: times[row.sender_id, lane_ids[row.id]] for row in posts}
+    times: dict[tuple[int, str], _RemovalTimes] = defaultdict(lambda: _RemovalTimes([], []))
+    for removal in removals:
+        host = uris.host_of_stored(removal.inbox)
+        due_at = removal.waits_until or timezone.now() + _RECHECK_PAUSE
+        if removal.waits_for == Wait.CONFIRMATION:
+            times[removal.sender_id, host].blocks.append(due_at)
+        elif uris.host_of(removal.actor_uri) == host:  # anybody can name a broken inbox elsewhere
+            times[removal.sender_id, host].retries.append(due_at)
+    return {row.id: times[row.sender_id, uris.host_of_stored(row.inbox)] for row in posts}
+
+
+def _select_same_activity(row: Delivery) -> Q:
+    return Q(kind=row.kind, subject_id=row.subject_id, version=row.version)
 
 
 def _set_aside(head: Delivery, entry: SharedEntry | None, until: datetime) -> None:
     """The activity's deliveries to the host's other inboxes wait with it."""
-    same_activity = Q(kind=head.kind, subject_id=head.subject_id, version=head.version)
     topics = [*_list_marks(head, entry), f"waiting {_name_subject(head, entry)}"]
     with atomic("federation"):
-        waiting.set_aside(head, same_activity, Wait.SPACING, until)
+        waiting.set_aside(head, _select_same_activity(head), Wait.SPACING, until)
         Delivery.objects.filter(id=head.id).update(num_waits=F("num_waits") + 1)
         _hold({head: topics}, until)
 
@@ -160,7 +180,7 @@ def _list_needs(row: Delivery, entry: SharedEntry | None) -> list[str]:
 
 def _list_marks(row: Delivery, entry: SharedEntry | None) -> list[str]:
     topics, host = [f"{row.kind} {_name_subject(row, entry)}"], uris.host_of_stored(row.inbox)
-    if row.kind in (Kind.REJECT, Kind.BLOCK):
+    if row.kind in REMOVAL_KINDS:
         topics.append(f"readers {row.sender_id} {host}")
     # The host cannot fetch a restricted post as the parent of a reply that it applies first.
     if entry and entry.is_restricted and row.kind == Kind.CREATE:

@@ -9,6 +9,7 @@ from django.utils import timezone
 from accounts import services as accounts
 from common.fediverse.ids import tweet_uri, user_uri
 from federation.models import Delivery, FailingInbox, Holder, Host, Key, Lane
+from federation.services.delivery import spacing
 from federation.services.pruning import prune_federation
 from tests.support.features.beliefs import read_ours, read_theirs
 from tests.support.features.federating import account_of, share
@@ -170,6 +171,74 @@ def test_a_request_does_not_end_a_pause_that_an_inbox_has_asked_for(server, xia,
     server.settle()
 
     assert len(list_requests(server, xia)) == 2  # the `Accept`, and one attempt
+
+
+class TestARemovalThatCannotArrive:
+    @pytest.fixture
+    def remove_xia(self, server, alice, xia, add_follower):
+        def remove_xia(status=503, act=accounts.remove_follower):
+            server.failures[xia.document["inbox"]] = status
+            act(user_id=alice.id, target_id=account_of(xia).id)
+            server.settle()
+
+        add_follower("zoe")
+        return remove_xia
+
+    @pytest.mark.parametrize(
+        ("status", "act"), [(500, accounts.remove_follower), (503, accounts.block)]
+    )
+    def test_a_post_for_followers_waits_until_it_has_arrived(
+        self, server, remove_xia, post, monkeypatch, status, act
+    ):
+        monkeypatch.setattr(spacing, "MAX_WAITS", 2)
+        remove_xia(status, act)
+        post(visibility="followers")
+        for _ in range(7):
+            wait(server)
+        assert server.take_types() == []
+
+        server.failures.clear()
+        wait(server)
+
+        *removal, last_type = (type for type in server.take_types() if type != "Undo")
+        assert ({"Reject", "Block"} <= {*removal}, last_type) == (True, "Create")
+
+    def test_the_post_goes_when_a_request_ends_the_pause(self, server, xia, remove_xia, post):
+        public_uri = tweet_uri(post())
+        server.settle()
+        remove_xia()
+        for _ in range(5):
+            wait(server)
+        uri = tweet_uri(post(visibility="followers"))
+        server.settle()
+        assert uri not in server.copies
+        server.failures.clear()
+
+        server.like(xia, public_uri)
+        server.settle()
+
+        assert uri in server.copies
+
+    def test_the_post_goes_when_the_removal_is_given_up(self, server, xia, remove_xia, post):
+        remove_xia()
+        post(visibility="followers")
+        server.settle()
+        assert server.take_types() == []
+
+        server.failures[xia.document["inbox"]] = 410
+        wait(server)
+
+        assert server.take_types() == ["Create"]
+
+    def test_other_posts_do_not_wait(self, server, yuki, remove_xia, post, bob, sign_in):
+        remove_xia()
+
+        post("for everybody")
+        post("psst", recipient_ids=[str(account_of(yuki).id)])
+        post("by bob", visibility="followers", client=sign_in(bob))
+        server.settle()
+
+        assert server.take_types() == ["Create"] * 3
 
 
 @pytest.fixture

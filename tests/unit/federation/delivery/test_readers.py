@@ -83,13 +83,47 @@ def test_a_follower_who_is_removed_while_their_copy_waits_gets_nothing(server, a
     assert server.receiving.readers[uri] == {people["true"].uri}
 
 
-def test_a_host_with_many_readers_keeps_its_shared_inbox(server, people, post, monkeypatch):
-    monkeypatch.setattr(readers, "MAX_PERSONAL_COPIES", 1)
+class TestAHostWithManyReaders:
+    @pytest.fixture
+    def followers(self, server, alice, monkeypatch):
+        monkeypatch.setattr(readers, "MAX_PERSONAL_COPIES", 1)
+        followers = [server.add_person(name) for name in ("xia", "yuki", "zoe")]
+        for person in followers:
+            server.follow(person, user_uri(alice.id))
+        server.settle()
+        return followers
 
-    post(visibility="followers")
-    server.settle()
+    def test_it_keeps_its_shared_inbox_if_nobody_there_was_turned_away(
+        self, server, followers, alice, bob, post
+    ):
+        accounts.block(user_id=share(bob).id, target_id=account_of(followers[0]).id)
+        server.settle()
+        server.peer.received.clear()
 
-    assert list_paths(server) == ["/inbox"]
+        post(visibility="followers")
+        server.settle()
+
+        assert list_paths(server) == ["/inbox"]
+
+    @pytest.mark.parametrize("fate", ["unanswered", "refused", "removed", "blocked"])
+    def test_only_todays_followers_read(self, server, followers, alice, post, fate):
+        accounts.update_profile(user_id=alice.id, locked=True)
+        emil = server.add_person("emil")
+        server.follow(emil, user_uri(alice.id))
+        server.settle()
+        for act in {
+            "unanswered": [],
+            "refused": [accounts.refuse_request],
+            "removed": [accounts.accept_request, accounts.remove_follower],
+            "blocked": [accounts.accept_request, accounts.block, accounts.unblock],
+        }[fate]:
+            act(user_id=alice.id, target_id=account_of(emil).id)
+            server.settle()
+
+        uri = tweet_uri(post(visibility="followers"))
+        server.settle()
+
+        assert server.receiving.readers[uri] == {person.uri for person in followers}
 
 
 def test_a_reader_whose_own_inbox_is_unknown_still_gets_the_post(server, people, post):
