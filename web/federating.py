@@ -88,11 +88,11 @@ def remember_decided(response: HttpResponse) -> None:
     response.set_cookie(DECIDED_COOKIE, "1", max_age=COOKIE_LIFETIME, httponly=True, samesite="Lax")
 
 
-def find_remote(query: str) -> tuple[list[User], str | None]:
-    """Returns the person, or the id of the post, with this handle or URL on another server."""
+def find_remote(query: str) -> tuple[list[User], federation.LookupResult]:
+    """Returns the person with this handle or URL on another server. The result may name a post."""
     with suppress(NotFound):
         user = accounts.get_user(query)["user"]
         federation.check_found_person(user["id"])
-        return [user], None
-    user_id, tweet_id = federation.find_remote(query)
-    return accounts.look_up_profiles([user_id])["users"] if user_id else [], tweet_id
+        return [user], federation.LookupResult(user["id"])
+    result = federation.find_remote(query)
+    return accounts.look_up_profiles([result.user_id])["users"] if result.user_id else [], result

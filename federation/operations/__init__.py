@@ -2,7 +2,9 @@
 
 from federation.operations.fills import FillState, poll_fill, request_fill
 from federation.operations.lookups import (
+    LookupResult,
     check_found_person,
+    fetch_remote,
     find_remote,
     find_remote_query,
     get_lookup,
@@ -12,7 +14,9 @@ from federation.operations.lookups import (
 
 __all__ = [
     "FillState",
+    "LookupResult",
     "check_found_person",
+    "fetch_remote",
     "find_remote",
     "find_remote_query",
     "get_lookup",

@@ -6,10 +6,12 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from django.conf import settings
+from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from common.errors import Invalid, NotFound, TooMany, Unavailable
+from common.fediverse.handles import is_handle
 from common.http import waiting
 from common.ids import first_id_at, require_id
 from federation.models import Actor, Job, Lookup, Refresh
@@ -20,7 +22,7 @@ from federation.serializers import CheckBody, LookupBody, LookupQuery, LookupRes
 from federation.services import lanes, site
 from federation.services.pruning import LOOKUP_LIFETIME
 from federation.services.remote import refresh_queue
-from grpc_services.clients import tweets
+from grpc_services.clients import remote_tweets, tweets
 from hydration.shapes import Json
 from operations.declaring import SignedIn, operation
 
@@ -32,6 +34,7 @@ _EXAMPLE = {"lookup_id": "905226700000000011", "user_id": None, "tweet_id": None
 class LookupResult(NamedTuple):
     user_id: str | None = None
     tweet_id: str | None = None
+    is_pending: bool = False  # the worker is still at it, because no thread could wait for it
 
 
 @operation(
@@ -54,8 +57,11 @@ def start_lookup(caller: SignedIn, query: str) -> Json:
         raise Invalid.of_field("query", _("must be a handle or an https URL of another server"))
     if not site.is_active() or not policies.may_talk_to(host):
         raise NotFound(_("this site does not federate with that server"))
-    row = Lookup(user_id=caller.viewer_id, query=query)
-    lanes.add(row, lanes.lane_of(Job.LOOK_UP, host))
+    lane = lanes.lane_of(Job.LOOK_UP, host)
+    row = _select_recent().filter(lane_id=lane.id, user_id=caller.viewer_id, query=query).first()
+    if row is None:
+        row = Lookup(user_id=caller.viewer_id, query=query)
+        lanes.add(row, lane)
     return _serialize(row)
 
 
@@ -79,6 +85,32 @@ def poll_lookup(caller: SignedIn, lookup_id: str) -> Json:
     return _read(caller, lookup_id)
 
 
+@operation("POST", internal=True, scope="read", is_counted=False, body=LookupBody)
+def find_known(caller: SignedIn, query: str) -> Json:
+    """Returns the `user_id` and `tweet_id` that need no request. Both may be null."""
+    query, host = _parse(query)
+    user_id, tweet_id = None, None
+    if host and site.is_active() and policies.may_talk_to(host):
+        user_id, tweet_id = _find_stored(query, host)
+    if tweet_id and not tweets.get_readable([tweet_id], viewer_id=caller.viewer_id):
+        user_id, tweet_id = None, None
+    return {"user_id": user_id and str(user_id), "tweet_id": tweet_id and str(tweet_id)}
+
+
+def _find_stored(query: str, host: str) -> tuple[int | None, int | None]:
+    """A page's URL or a redirect is known from the profile, or from a recent look-up."""
+    people = Actor.objects.exclude(handle="")
+    lookups = _select_recent().filter(query=query, result_id__in=people.values("id"))
+    if lookup := lookups.order_by("id").last():
+        return lookup.result_id, lookup.tweet_id
+    if is_handle(query):
+        return None, None
+    if post := remote_tweets.find_post(query):
+        return post.user_id, post.id
+    ids = people.values_list("id", flat=True)
+    return ids.filter(uri=query).first() or ids.filter(host=host, profile__url=query).first(), None
+
+
 @operation("POST", internal=True, scope="read", is_counted=False, body=CheckBody)
 def check_person(caller: SignedIn, user_id: str) -> None:
     """Has the worker read a remote person again, once an hour at most."""
@@ -87,9 +119,13 @@ def check_person(caller: SignedIn, user_id: str) -> None:
         refresh_queue.queue_check(actor, Refresh.Subject.PROFILE)
 
 
+def _select_recent() -> QuerySet[Lookup]:
+    return Lookup.objects.filter(id__gte=first_id_at(timezone.now() - LOOKUP_LIFETIME))
+
+
 def _read(caller: SignedIn, lookup_id: str) -> Json:
-    recent_rows = Lookup.objects.filter(id__gte=first_id_at(timezone.now() - LOOKUP_LIFETIME))
-    row = recent_rows.filter(id=require_id(lookup_id, "look-up"), user_id=caller.viewer_id).first()
+    id = require_id(lookup_id, "look-up")
+    row = _select_recent().filter(id=id, user_id=caller.viewer_id).first()
     if not row or (row.tweet_id and not tweets.get_readable([row.tweet_id], viewer_id=row.user_id)):
         raise NotFound(_("the look-up has found nothing"))
     return _serialize(row)
@@ -107,7 +143,18 @@ def find_remote_query(text: str) -> str | None:
 
 
 def find_remote(query: str) -> LookupResult:
-    """Looks a handle or a URL up for a gateway. The worker continues after the wait has ended."""
+    """Looks a handle or a URL up for a gateway's search, unless the site already knows it."""
+    with suppress(Invalid, Unavailable):
+        result = LookupResult(**find_known(query=query))
+        if result.user_id:
+            if not result.tweet_id:
+                check_found_person(result.user_id)
+            return result
+    return fetch_remote(query)
+
+
+def fetch_remote(query: str) -> LookupResult:
+    """Asks the other server in any case. The worker continues after the wait has ended."""
     with suppress(Invalid, NotFound, Unavailable):
         for result in _wait_for([start_lookup(query=query)["lookup_id"]]):
             return result
@@ -115,7 +162,7 @@ def find_remote(query: str) -> LookupResult:
 
 
 def check_found_person(user_id: str) -> None:
-    """Follows a member's search for a known handle, which may have passed to another account."""
+    """Follows a member's search for a known person, whose handle or profile may have changed."""
     with suppress(Unavailable):
         check_person(user_id=user_id)
     request_fill(user_id, is_post=False)
@@ -135,9 +182,11 @@ def _wait_for(lookup_ids: Iterable[str]) -> list[LookupResult]:
     """Returns the results that come in time. It does not wait unless a thread can be spared."""
     deadline, results = time.monotonic() + MAX_WAIT_SECONDS - _POLL_SECONDS, []
     with waiting.reserve_thread() as may_wait:
+        if not may_wait:
+            return [LookupResult(is_pending=True) for _ in lookup_ids]
         for lookup_id in lookup_ids:
             with suppress(NotFound, Unavailable):
-                while may_wait and time.monotonic() < deadline:
+                while time.monotonic() < deadline:
                     lookup = poll_lookup(lookup_id=lookup_id)
                     if lookup["user_id"]:
                         results.append(LookupResult(lookup["user_id"], lookup["tweet_id"]))

@@ -132,7 +132,9 @@ def _find_remote(call: Call, query: str) -> tuple[list[User], list[Tweet]]:
             return [], []
         following = QUERY_TRUE if only_followed else QUERY_FALSE
         return accounts.search_people(query, MAX_LIMIT, following)["users"], []
-    user_id, tweet_id = federation.find_remote(query)
+    user_id, tweet_id, is_pending = federation.find_remote(query)
+    if is_pending:
+        raise Unavailable("this site is still asking that server: search again in a moment")
     if tweet_id:
         return [], _keep_in_scope(call, [get_tweet(tweet_id)], {PUBLIC, UNLISTED})
     return accounts.look_up_profiles([user_id])["users"] if user_id else [], []

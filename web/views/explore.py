@@ -93,10 +93,10 @@ def _render_results(request: Request, query: str) -> HttpResponse:
         and not cursor
         and (remote_query := federation.find_remote_query(query))
     ):
-        people, tweet_id = federating.find_remote(remote_query)
-        if tweet_id:
-            return redirect(f"/t/{tweet_id}")
-        context["is_lookup_empty"] = not people
+        people, lookup = federating.find_remote(remote_query)
+        if lookup.tweet_id:
+            return redirect(f"/t/{lookup.tweet_id}")
+        context |= {"is_lookup_pending": lookup.is_pending, "is_lookup_empty": not people}
     if people or tab == "people":
         context |= {"tab": "people", "people": people or _find_people(query, _NUM_PEOPLE_IN_TAB)}
         return render_page(request, "search.html", **context)

@@ -23,13 +23,16 @@ from hydration.shapes import Json
 
 
 def look_up(row: Lookup, fetcher: Fetcher) -> Task[None]:
-    """Stores the result. The runner deletes the row of a search that fails."""
+    """Stores the result for all who wait with this query.
+
+    The runner deletes the row of a search that fails.
+    """
     if is_handle(row.query):
         user_id, tweet_id = (yield from look_up_handle(row.query, fetcher)).id, None
     else:
         user_id, tweet_id = yield from look_up_url(row.query, fetcher)
     fill_queue.queue_if_due(tweet_id or user_id, author_id=user_id, is_post=bool(tweet_id))
-    Lookup.objects.filter(id=row.id).update(
+    Lookup.objects.filter(lane_id=row.lane_id, query=row.query).update(
         lane_id=Lookup.NO_LANE, result_id=user_id, tweet_id=tweet_id
     )
 

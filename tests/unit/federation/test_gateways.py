@@ -131,11 +131,42 @@ def test_a_search_looks_up_a_remote_person(
     )
 
 
+@pytest.mark.parametrize("form", ["page", "id", "post"])
+def test_a_known_url_is_found_without_waiting(fediverse, dora, alice, visit, no_spare_thread, form):
+    note = dora.note("hello")
+    fediverse.look_up(note["id"])
+    Lookup.objects.all().delete()
+    url = {"page": dora.document["url"], "id": dora.uri, "post": note["id"]}[form]
+
+    page = visit(alice).get("/explore", {"q": url}, follow=True).text
+
+    assert f'href="/@{dora.handle}"' in page
+    assert not Lookup.objects.exists()
+
+
+def test_searches_that_cannot_wait_say_so_and_share_one_fetch(
+    fediverse, peer, dora, alice, bob, visit, no_spare_thread
+):
+    peer.routes["/another-page"] = serve_json(dora.document)
+    browsers, query = [visit(alice), visit(bob)], {"q": f"{peer.url}/another-page"}
+    for browser in browsers * 3:
+        page = browser.get("/explore", query).text
+        assert ("still asking that server" in page, "No person or post" in page) == (True, False)
+    assert Lookup.objects.count() == 2
+
+    fediverse.run()
+
+    assert [request.path for request in peer.received].count("/another-page") == 1
+    for browser in browsers:
+        assert f'href="/@{dora.handle}"' in browser.get("/explore", query).text
+
+
 def test_only_a_user_of_an_app_resolves_a_handle(fediverse, dora, alices, client, no_spare_thread):
     path = f"/api/v2/search?type=accounts&resolve=true&q={dora.handle}"
     assert (client.get(path).json()["accounts"], Lookup.objects.count()) == ([], 0)
 
-    alices.get(path)
+    response = alices.client.get(path)
+    assert (response.status_code, "search again" in response.json()["error"]) == (503, True)
     fediverse.run()
 
     assert client.get(path).json()["accounts"][0]["acct"] == dora.handle
@@ -148,7 +179,7 @@ def test_look_ups_obey_rules_and_rates_and_are_private(fediverse, peer, dora, al
         with acting(token=tokens.issue(bob).token, address=""), pytest.raises(NotFound):
             operations.get_lookup(lookup["lookup_id"])
         fediverse.set_rule(peer)
-        assert operations.find_remote(dora.handle) == (None, None)
+        assert operations.find_remote(dora.handle) == operations.LookupResult()
         with pytest.raises(TooMany):
             operations.start_lookup(query=dora.handle)
 

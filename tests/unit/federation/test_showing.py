@@ -8,8 +8,10 @@ from django.utils.html import strip_tags
 
 from common.fediverse.handles import shorten_handle
 from common.fediverse.ids import tweet_uri
+from common.http import waiting
 from common.times import to_ms
 from federation.models import Lookup
+from federation.operations import lookups
 from tests.support.features.remote import make_remote_tweet, make_remote_user
 from tests.support.servers.peers import ACTIVITY_JSON
 from tests.unit.federation import test_gateways
@@ -86,8 +88,15 @@ def test_a_bare_name_is_neither_linked_nor_prefilled(alice, bob, emil, visit, al
     assert (status["content"], status["mentions"]) == ("<p>Ask @bob</p>", [])
 
 
+@pytest.fixture
+def waits_in_vain(no_spare_thread, monkeypatch):
+    """Lets a search wait for the worker, and ends the wait at once."""
+    monkeypatch.setattr(waiting, "_limits", [])
+    monkeypatch.setattr(lookups, "MAX_WAIT_SECONDS", 0)
+
+
 @pytest.mark.parametrize("tab", ["top", "people"])
-def test_an_empty_lookup_is_explained(alice, dora, visit, tab):
+def test_an_empty_lookup_is_explained(alice, dora, visit, waits_in_vain, tab):
     page = visit(alice).get("/explore", {"q": dora.handle, "tab": tab}).text
 
     assert "No person or post arrived" in page
@@ -100,7 +109,7 @@ def test_the_start_of_a_handle_is_completed(alice, emil, visit, alices, query):
     assert not Lookup.objects.exists()
 
 
-def test_resolving_a_handle_does_not_find_a_longer_one(dora, alices):
+def test_resolving_a_handle_does_not_find_a_longer_one(dora, alices, waits_in_vain):
     make_remote_user(dora.handle)
 
     assert alices.get("accounts/search", q=dora.handle[:-1], resolve="true") == []

@@ -54,7 +54,7 @@ def _look_up(text: str) -> str:
     if (query := federation.find_remote_query(text.strip())) is None:
         message = _("must be on another server; enter its whole handle, such as @name@example.org")
         raise Invalid.of_field("user_id", message)
-    if user_id := federation.find_remote(query).user_id:
+    if user_id := federation.fetch_remote(query).user_id:
         return user_id
     raise Invalid.of_field(
         "user_id", _("was not found; check the handle, or try again in a moment")
