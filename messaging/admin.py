@@ -10,6 +10,11 @@ from common.admin import LargeTableAdmin
 from common.ids import parse_id
 from messaging.models import OutboxEvent
 
+_HIDDEN_FIELDS = {
+    *("content", "other_texts", "texts", "preview", "link_keys"),
+    *("tag", "tags", "changed_tags", "display_name", "detail", "reporter_ids"),
+}
+
 
 class StateFilter(admin.SimpleListFilter):
     title = gettext_lazy("state")
@@ -48,13 +53,9 @@ class OutboxEventAdmin(LargeTableAdmin):
 
     @admin.display(description=pgettext_lazy("of an event", "Body"))
     def content(self, event: OutboxEvent) -> str:
-        """Returns the event's body without a direct message's text or the reporters' ids."""
+        """Returns the event's body without people's words or the reporters' ids."""
         body = orjson.loads(event.body)
-        if "reporter_ids" in body:
-            return orjson.dumps(body | {"reporter_ids": "(hidden)"}).decode()
-        if body.get("visibility") == "mentioned" and "content" in body:
-            return orjson.dumps(body | {"content": "(a direct message)"}).decode()
-        return event.body
+        return orjson.dumps(body | dict.fromkeys(_HIDDEN_FIELDS & body.keys(), "(hidden)")).decode()
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[OutboxEvent], search_term: str

@@ -1,8 +1,17 @@
 from typing import ClassVar
 
 from django.db import models
-from django.db.models import Q
+from django.db.models import Func, Q
 from django.utils.translation import gettext_lazy
+
+# The body of a `tweet.created` event begins with the tweet's id, as in `{"id":"905226700000000011`.
+BODY_START_LENGTH = 25
+# The numbers are no parameters, or SQLite would not use the index.
+BODY_START = Func(
+    "body",
+    template=f"substr(%(expressions)s, 1, {BODY_START_LENGTH})",
+    output_field=models.TextField(),
+)
 
 
 class OutboxEventQuerySet(models.QuerySet["OutboxEvent"]):
@@ -42,6 +51,9 @@ class OutboxEvent(models.Model):
                 fields=["published_at"],
                 condition=~Q(published_at=None),
                 name="messaging_outbox_published",
+            ),
+            models.Index(
+                BODY_START, condition=Q(routing_key="tweet.created"), name="messaging_outbox_tweet"
             ),
         ]
 

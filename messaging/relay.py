@@ -24,7 +24,7 @@ from common.database.transactions import aliases
 from common.jobs import collect_jobs
 from common.observability import tracing
 from common.observability.metrics import OUTBOX_PUBLISHED
-from messaging import loop_health, periodic, wakeup
+from messaging import loop_health, periodic, texts, wakeup
 from messaging.backends.in_process import InProcessBroker
 from messaging.broker import Broker, Message, broker
 from messaging.loops import Loop
@@ -85,6 +85,7 @@ def _publish_pending(using: str, target_broker: Broker, limit: int) -> int:
         refused_messages = _publish(messages, target_broker)
         _mark_published(using, (message.message_id for message in messages))
         _store_refused(using, refused_messages)
+        texts.erase_deleted(using, ((message.routing_key, message.body) for message in messages))
     return len(messages)
 
 

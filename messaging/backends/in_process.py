@@ -20,7 +20,7 @@ from common import embedded_backends
 from common.database.queries import fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import alias, execute, on_commit
-from messaging import wakeup
+from messaging import texts, wakeup
 from messaging.broker import Message, dead_queue
 from messaging.loops import Loop
 from messaging.models import QueuedMessage
@@ -119,6 +119,7 @@ class InProcessBroker:
         bindings = {worker.queue: list(worker.handlers) for worker in workers().values()}
         rows = fetch("messaging", _MOVE_SQL, limit=limit, bindings=orjson.dumps(bindings).decode())
         on_commit("messaging", partial(self._announce, [row[1:] for row in rows if row[1]]))
+        texts.erase_deleted(alias("messaging"), (row[4:6] for row in rows))
         return int(rows[0][0])
 
     def run_once(self, worker: Worker) -> int:

@@ -7,14 +7,16 @@ from contextlib import contextmanager
 import pytest
 from django.db import connection
 from django.test import TestCase
+from django.utils import timezone
 
 from common.database.transactions import atomic, execute
 from deploy.local.conditions import wait_until
 from feed.fanout import deliver
-from messaging import loop_health, watcher
+from messaging import loop_health, outbox, watcher
 from messaging.backends import in_process
 from messaging.backends.in_process import InProcessBroker, _Arrivals
 from messaging.broker import broker, dead_queue
+from messaging.events import TweetCreated, TweetDeleted
 from messaging.models import OutboxEvent, QueuedMessage
 from messaging.relay import relay_batch
 from messaging.worker import BATCH_SIZE, workers
@@ -141,6 +143,19 @@ def test_an_event_without_a_queue_counts_as_published(embedded):
 
 
 @pytest.mark.real
+def test_a_deletion_erases_the_words_of_its_tweet(embedded):
+    now = timezone.now()
+    for id in (905226700000000011, 9052267000000000112):  # their bodies begin alike
+        created = TweetCreated(id=id, user_id=1, content="hello", parent_id=None, created_at=now)
+        outbox.publish_alone(created, service="messaging")
+    outbox.publish_alone(TweetDeleted(id=id, user_id=1, deleted_at=now), service="messaging")
+
+    relay_batch(USING, embedded)
+
+    events = OutboxEvent.objects.filter(routing_key="tweet.created").order_by("id")
+    assert ["hello" in event.body for event in events] == [True, False]
+
+
 def test_concurrent_relays_move_each_event_once(embedded):
     publish_all(200)
     counts = run_concurrently(
