@@ -53,7 +53,8 @@ def test_a_tweet_its_edit_and_its_deletion_arrive(fediverse, peer, as_alice, pos
         True,
         "#winter",
     )
-    assert (attachment["name"], attachment["url"]) == ("A card", SITE_URL + media["url"])
+    [public_media] = as_alice.get(f"/tweet/{id}").json()["tweet"]["media"]
+    assert (attachment["name"], attachment["url"]) == ("A card", SITE_URL + public_media["url"])
 
     as_alice.patch(f"/tweet/{id}", {"content": "Rain"})
     fediverse.run()
