@@ -18,6 +18,14 @@ class MailServicer:
             mailing.warn_owner("auto_deletion", user)
         return pb.MailRes()
 
+    def MailAppealResult(
+        self, request: pb.MailAppealResultReq, context: grpc.ServicerContext
+    ) -> pb.MailRes:
+        kind = "appeal_granted" if request.is_granted else "appeal_refused"
+        for user in User.objects.local().filter(id=parse_id(request.user_id) or 0, left_at=None):
+            mailing.warn_owner(kind, user)
+        return pb.MailRes()
+
     def MailUnread(self, request: pb.MailUnreadReq, context: grpc.ServicerContext) -> pb.MailRes:
         if kind := mailing.UNREAD_KINDS.get((request.has_mentions, request.has_messages)):
             mailing.queue_unread_mail(

@@ -115,6 +115,10 @@ def find_reported_users(user_ids: Collection[int]) -> set[int]:
     return set(Case.objects.filter(id__in=user_ids).values_list("id", flat=True))
 
 
+def find_steps(entry_ids: Collection[int]) -> dict[int, str]:
+    return dict(LogEntry.objects.filter(id__in=entry_ids).values_list("id", "step"))
+
+
 def find_forwarded_reports(ids: Collection[int]) -> dict[int, ForwardedReport]:
     snapshots = Prefetch("snapshots", Snapshot.objects.only("report", "tweet_id").order_by("id"))
     return {

@@ -62,6 +62,10 @@ class ModerationServicer(Base):
             )
         )
 
+    def GetSteps(self, request: pb.GetStepsReq, context: grpc.ServicerContext) -> pb.GetStepsRes:
+        steps = selectors.find_steps(read_ids("ids", request.ids))
+        return pb.GetStepsRes(steps={str(id): step for id, step in steps.items()})
+
     def CountWaiting(
         self, request: pb.CountWaitingReq, context: grpc.ServicerContext
     ) -> pb.CountWaitingRes:

@@ -12,7 +12,7 @@ from django.conf import settings
 
 from common.ids import first_id_at
 from common.observability.metrics import NOTIFICATION_LAG
-from grpc_services.clients import accounts
+from grpc_services.clients import accounts, mails
 from messaging.events import (
     BellSliced,
     BroadcastSliced,
@@ -227,8 +227,13 @@ def _find_automatic(acceptances: Sequence[Key]) -> list[Key]:
 def notify_of_decisions(events: Sequence[ModerationDecided]) -> None:
     """Notifies users of moderators' decisions about them.
 
-    The recipient is also stored as the actor, because moderators stay anonymous.
+    The recipient is also stored as the actor, because moderators stay anonymous. The result of an
+    appeal is also mailed, unless its notification exists, which shows that the event is repeated.
     """
+    results = {event.id: event for event in events if event.step in ("grant", "uphold")}
+    for event in results.values():
+        if not selectors.has_decision(user_id=event.user_id, entry_id=event.id):
+            mails.mail_appeal_result(user_id=event.user_id, is_granted=event.step == "grant")
     services.refresh(Key(event.user_id, "moderation", event.id, event.user_id) for event in events)
 
 

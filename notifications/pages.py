@@ -1,14 +1,16 @@
 """Pages of notifications as their recipient sees them."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import lru_cache
 
 import orjson
 
+from common.errors import Unavailable
 from common.http.filtered_pages import Bounds, FindRows, fill_page
 from common.http.pagination import Page, serialize_cursors
 from common.ids import created_at
 from common.times import format_time
+from grpc_services.clients import moderation
 from hydration.assembly import HydratedTweet
 from hydration.audiences import load_for_viewers
 from hydration.filters import apply_filters, find_filters
@@ -83,6 +85,7 @@ def serialize_for_recipients(
         {(user_id, id) for user_id, item in others for id in item.actor_ids}
     )
     read_up_to = selectors.find_read_up_to({user_id for user_id, _ in received})
+    decisions = _find_decisions(item for _, item in received)
     json_by_id = {}
     for user_id, item in received:
         tweet = tweets.get((item.tweet_id or 0, user_id))
@@ -91,7 +94,7 @@ def serialize_for_recipients(
         actors = [people[user_id, id] for id in item.actor_ids if (user_id, id) in people]
         if tweet and tweet.is_visible and item.kind in brief_kinds:
             actors = [orjson.loads(tweet.json)["author"]]
-        if json := _serialize_item(item, actors, tweet, read_up_to.get(user_id, 0)):
+        if json := _serialize_item(item, actors, tweet, read_up_to.get(user_id, 0), decisions):
             json_by_id[item.id] = json
     return json_by_id
 
@@ -122,16 +125,32 @@ def _serialize_items(
     serialize_actors = serialize_authors if with_brief_actors else serialize_people
     users = serialize_actors(actor_ids, viewer_id=user_id)
     people = {int(user["id"]): user for user in users}
+    decisions = _find_decisions(items)
     json_by_id = {}
     for item in items:
         actors = [people[id] for id in item.actor_ids if id in people]
-        if json := _serialize_item(item, actors, tweets.get(item.tweet_id or 0), read_up_to):
+        tweet = tweets.get(item.tweet_id or 0)
+        if json := _serialize_item(item, actors, tweet, read_up_to, decisions):
             json_by_id[item.id] = json
     return json_by_id
 
 
+def _find_decisions(items: Iterable[Item]) -> dict[int, str]:
+    """Returns the moderators' steps by notification id, or none while moderation is down."""
+    entry_ids = {item.id: item.subject_id for item in items if item.kind == "moderation"}
+    try:
+        steps = moderation.get_steps(set(entry_ids.values())) if entry_ids else {}
+    except Unavailable:
+        return {}
+    return {id: steps[entry_id] for id, entry_id in entry_ids.items() if entry_id in steps}
+
+
 def _serialize_item(
-    item: Item, actors: Sequence[Json], tweet: HydratedTweet | None, read_up_to: int
+    item: Item,
+    actors: Sequence[Json],
+    tweet: HydratedTweet | None,
+    read_up_to: int,
+    decisions: dict[int, str],
 ) -> bytes | None:
     """Returns the item's JSON, or None if its tweet or all of its actors are hidden."""
     if not actors or (item.tweet_id and not (tweet and tweet.is_visible)):
@@ -141,6 +160,7 @@ def _serialize_item(
             "id": str(item.id),
             "app_id": str(item.app_id),
             **(_REPORT_FIELDS if item.kind == "report" else {"kind": item.kind}),
+            **({"decision": decisions[item.id]} if item.id in decisions else {}),
             "actors": actors,
             "count": item.num_actors,
             "created_at": _format_created_at(item.id),

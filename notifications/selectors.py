@@ -16,6 +16,7 @@ from notifications.models import (
     ADDRESSED_KINDS,
     NO_CHAT,
     POST_KINDS,
+    Group,
     Inbox,
     Notification,
     ReadChat,
@@ -250,3 +251,8 @@ def find_recipients_of_posts(user_ids: Collection[int]) -> list[int]:
         Exists(posts.filter(kind__in=(*ADDRESSED_KINDS, "post"))), user_id__in=user_ids
     )
     return list(inboxes.values_list("user_id", flat=True))
+
+
+def has_decision(*, user_id: int, entry_id: int) -> bool:
+    """Returns whether the user has been notified of this entry of the moderators' log."""
+    return Group.objects.filter(user_id=user_id, kind="moderation", subject_id=entry_id).exists()

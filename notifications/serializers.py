@@ -122,6 +122,11 @@ class NotificationSerializer(serializers.Serializer[Any]):
     id = serializers.CharField(help_text="of a group, its newest notification's")
     app_id = serializers.CharField(help_text="its id in Mastodon's API")
     kind = serializers.ChoiceField(KINDS)
+    decision = serializers.CharField(
+        required=False,
+        help_text="in a `moderation` about you: an action's kind, or else `undo`, `restore`, "
+        "`grant` or `uphold`",
+    )
     about = serializers.CharField(
         required=False, help_text="`report` in a `moderation` that says that yours was handled"
     )

@@ -273,6 +273,7 @@ class Notification(TypedDict):
     app_id: str
     kind: ApiNotificationKind
     about: NotRequired[str]
+    decision: NotRequired[str]
     actors: list[User]
     count: int
     tweet: Tweet | None

@@ -1,4 +1,4 @@
-"""The texts of the mails about leaving and roles."""
+"""The texts of the mails about leaving, suspensions, appeals and roles."""
 
 from django.utils.translation import gettext_lazy as _
 
@@ -9,6 +9,7 @@ DATA_LINK = "data_link"
 _ROLE_SUBJECT = _("Your role on %(site)s has changed")
 _OPEN_ADMIN_TEXT = _("Your settings have the link to the admin: %(url)s/settings")
 _QUESTIONS_TEXT = _("If you have questions, write to us: %(url)s/about/contact")
+_READ_DECISIONS_TEXT = _("Log in to read more: %(url)s/settings/moderation")
 _CHECK_TEXT = _(
     "If you did not expect this, check the roles and the log in the admin: %(admin_url)s"
 )
@@ -37,6 +38,24 @@ MEMBERSHIP_TEXTS = {
             "why, and to appeal: %(url)s/login"
         ),
         _("If you did not ask for this, write to us: %(url)s/about/contact"),
+    ),
+    "suspended": (
+        _("Your account on %(site)s is suspended"),
+        _(
+            "Moderators have suspended the account @%(username)s. Log in to read their decision, "
+            "and to appeal: %(url)s/login"
+        ),
+        _QUESTIONS_TEXT,
+    ),
+    "appeal_granted": (
+        _("Your appeal on %(site)s was granted"),
+        _("Moderators have granted the appeal of @%(username)s, and lifted their decision."),
+        _READ_DECISIONS_TEXT,
+    ),
+    "appeal_refused": (
+        _("Your appeal on %(site)s was refused"),
+        _("Moderators have read the appeal of @%(username)s, and kept their decision."),
+        _READ_DECISIONS_TEXT,
     ),
     DATA_LINK: (
         _("Your data from %(site)s"),

@@ -11,6 +11,7 @@ from accounts import permissions
 from accounts.models import LIMIT, SUSPEND, Restriction, SuspendedFollower, User
 from accounts.services.admission import withdraw_admitting_invitation, withdraw_invitations
 from accounts.services.auth.revocations import end_all_sessions
+from accounts.services.mailing import warn_owner
 from accounts.services.roles import require_other_administrator
 from common.database.transactions import atomic
 from common.errors import NotFound
@@ -95,6 +96,8 @@ def _set_suspended(user: User, is_suspended: bool) -> None:
             end_all_sessions(user, "suspended_at")
             withdraw_invitations(user)
             withdraw_admitting_invitation(user)
+            if not user.has_left:
+                warn_owner("suspended", user)
         outbox.publish(UserSuspended(id=user.id, at=user.suspended_at), service="accounts")
     elif not is_suspended and not user.is_active:
         user.suspended_at = None

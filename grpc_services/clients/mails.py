@@ -10,6 +10,11 @@ def warn_of_deletion(*, user_id: int) -> None:
     call(accounts.stub().WarnOfDeletion, request, accounts.SERVICE)
 
 
+def mail_appeal_result(*, user_id: int, is_granted: bool) -> None:
+    request = pb.MailAppealResultReq(user_id=str(user_id), is_granted=is_granted)
+    call(accounts.stub().MailAppealResult, request, accounts.SERVICE)
+
+
 def mail_unread(
     *, user_id: int, notification_id: int, has_mentions: bool, has_messages: bool
 ) -> None:

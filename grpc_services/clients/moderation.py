@@ -38,6 +38,14 @@ def receive_report(
     call(stub().ReceiveReport, request, SERVICE)
 
 
+def get_steps(entry_ids: Collection[int]) -> dict[int, str]:
+    """Returns the step of each log entry, such as `warn` or `undo`."""
+    responses = call_batches(
+        stub().GetSteps, lambda ids: pb.GetStepsReq(ids=map(str, ids)), entry_ids, SERVICE
+    )
+    return {int(id): step for response in responses for id, step in response.steps.items()}
+
+
 def get_forwarded_reports(ids: Collection[int]) -> dict[int, ForwardedReport]:
     """Returns the reports by id, without those that are deleted or not meant for forwarding."""
     requests = (

@@ -25,13 +25,15 @@ _sym_db = _symbol_database.Default()
 from grpc_services.generated import own_data_pb2 as grpc__services_dot_generated_dot_own__data__pb2
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n0grpc_services/generated/moderation_service.proto\x12\x12moderation_service\x1a&grpc_services/generated/own_data.proto\")\n\x14\x46indReportedMediaReq\x12\x11\n\tmedia_ids\x18\x01 \x03(\t\")\n\x14\x46indReportedMediaRes\x12\x11\n\tmedia_ids\x18\x01 \x03(\t\"\x1e\n\x0f\x46indReportedReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"\x1e\n\x0f\x46indReportedRes\x12\x0b\n\x03ids\x18\x01 \x03(\t\"b\n\x10ReceiveReportReq\x12\x0c\n\x04host\x18\x01 \x01(\t\x12\x0b\n\x03key\x18\x02 \x01(\t\x12\x0f\n\x07user_id\x18\x03 \x01(\t\x12\x11\n\ttweet_ids\x18\x04 \x03(\t\x12\x0f\n\x07\x63omment\x18\x05 \x01(\t\"\x12\n\x10ReceiveReportRes\"%\n\x16GetForwardedReportsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"X\n\x15\x46orwardedReportStruct\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0f\n\x07user_id\x18\x02 \x01(\t\x12\x11\n\ttweet_ids\x18\x03 \x03(\t\x12\x0f\n\x07\x63omment\x18\x04 \x01(\t\"T\n\x16GetForwardedReportsRes\x12:\n\x07reports\x18\x01 \x03(\x0b\x32).moderation_service.ForwardedReportStruct\"$\n\x0f\x43ountWaitingReq\x12\x11\n\texcept_id\x18\x01 \x01(\t\"<\n\x0f\x43ountWaitingRes\x12\x14\n\x0cnum_reported\x18\x01 \x01(\x05\x12\x13\n\x0bnum_appeals\x18\x02 \x01(\x05\x32\xb7\x05\n\nModeration\x12l\n\x11\x46indReportedMedia\x12(.moderation_service.FindReportedMediaReq\x1a(.moderation_service.FindReportedMediaRes\"\x03\x90\x02\x01\x12\x63\n\x12\x46indReportedTweets\x12#.moderation_service.FindReportedReq\x1a#.moderation_service.FindReportedRes\"\x03\x90\x02\x01\x12\x62\n\x11\x46indReportedUsers\x12#.moderation_service.FindReportedReq\x1a#.moderation_service.FindReportedRes\"\x03\x90\x02\x01\x12`\n\rReceiveReport\x12$.moderation_service.ReceiveReportReq\x1a$.moderation_service.ReceiveReportRes\"\x03\x90\x02\x02\x12r\n\x13GetForwardedReports\x12*.moderation_service.GetForwardedReportsReq\x1a*.moderation_service.GetForwardedReportsRes\"\x03\x90\x02\x01\x12]\n\x0c\x43ountWaiting\x12#.moderation_service.CountWaitingReq\x1a#.moderation_service.CountWaitingRes\"\x03\x90\x02\x01\x12=\n\nGetOwnData\x12\x14.own_data.OwnDataReq\x1a\x14.own_data.OwnDataRes\"\x03\x90\x02\x01\x62\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n0grpc_services/generated/moderation_service.proto\x12\x12moderation_service\x1a&grpc_services/generated/own_data.proto\")\n\x14\x46indReportedMediaReq\x12\x11\n\tmedia_ids\x18\x01 \x03(\t\")\n\x14\x46indReportedMediaRes\x12\x11\n\tmedia_ids\x18\x01 \x03(\t\"\x1a\n\x0bGetStepsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"v\n\x0bGetStepsRes\x12\x39\n\x05steps\x18\x01 \x03(\x0b\x32*.moderation_service.GetStepsRes.StepsEntry\x1a,\n\nStepsEntry\x12\x0b\n\x03key\x18\x01 \x01(\t\x12\r\n\x05value\x18\x02 \x01(\t:\x02\x38\x01\"\x1e\n\x0f\x46indReportedReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"\x1e\n\x0f\x46indReportedRes\x12\x0b\n\x03ids\x18\x01 \x03(\t\"b\n\x10ReceiveReportReq\x12\x0c\n\x04host\x18\x01 \x01(\t\x12\x0b\n\x03key\x18\x02 \x01(\t\x12\x0f\n\x07user_id\x18\x03 \x01(\t\x12\x11\n\ttweet_ids\x18\x04 \x03(\t\x12\x0f\n\x07\x63omment\x18\x05 \x01(\t\"\x12\n\x10ReceiveReportRes\"%\n\x16GetForwardedReportsReq\x12\x0b\n\x03ids\x18\x01 \x03(\t\"X\n\x15\x46orwardedReportStruct\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0f\n\x07user_id\x18\x02 \x01(\t\x12\x11\n\ttweet_ids\x18\x03 \x03(\t\x12\x0f\n\x07\x63omment\x18\x04 \x01(\t\"T\n\x16GetForwardedReportsRes\x12:\n\x07reports\x18\x01 \x03(\x0b\x32).moderation_service.ForwardedReportStruct\"$\n\x0f\x43ountWaitingReq\x12\x11\n\texcept_id\x18\x01 \x01(\t\"<\n\x0f\x43ountWaitingRes\x12\x14\n\x0cnum_reported\x18\x01 \x01(\x05\x12\x13\n\x0bnum_appeals\x18\x02 \x01(\x05\x32\x8a\x06\n\nModeration\x12l\n\x11\x46indReportedMedia\x12(.moderation_service.FindReportedMediaReq\x1a(.moderation_service.FindReportedMediaRes\"\x03\x90\x02\x01\x12\x63\n\x12\x46indReportedTweets\x12#.moderation_service.FindReportedReq\x1a#.moderation_service.FindReportedRes\"\x03\x90\x02\x01\x12\x62\n\x11\x46indReportedUsers\x12#.moderation_service.FindReportedReq\x1a#.moderation_service.FindReportedRes\"\x03\x90\x02\x01\x12`\n\rReceiveReport\x12$.moderation_service.ReceiveReportReq\x1a$.moderation_service.ReceiveReportRes\"\x03\x90\x02\x02\x12r\n\x13GetForwardedReports\x12*.moderation_service.GetForwardedReportsReq\x1a*.moderation_service.GetForwardedReportsRes\"\x03\x90\x02\x01\x12Q\n\x08GetSteps\x12\x1f.moderation_service.GetStepsReq\x1a\x1f.moderation_service.GetStepsRes\"\x03\x90\x02\x01\x12]\n\x0c\x43ountWaiting\x12#.moderation_service.CountWaitingReq\x1a#.moderation_service.CountWaitingRes\"\x03\x90\x02\x01\x12=\n\nGetOwnData\x12\x14.own_data.OwnDataReq\x1a\x14.own_data.OwnDataRes\"\x03\x90\x02\x01\x62\x06proto3')
 
 _globals = globals()
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, _globals)
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'grpc_services.generated.moderation_service_pb2', _globals)
 if not _descriptor._USE_C_DESCRIPTORS:
   DESCRIPTOR._loaded_options = None
+  _globals['_GETSTEPSRES_STEPSENTRY']._loaded_options = None
+  _globals['_GETSTEPSRES_STEPSENTRY']._serialized_options = b'8\001'
   _globals['_MODERATION'].methods_by_name['FindReportedMedia']._loaded_options = None
   _globals['_MODERATION'].methods_by_name['FindReportedMedia']._serialized_options = b'\220\002\001'
   _globals['_MODERATION'].methods_by_name['FindReportedTweets']._loaded_options = None
@@ -42,6 +44,8 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_MODERATION'].methods_by_name['ReceiveReport']._serialized_options = b'\220\002\002'
   _globals['_MODERATION'].methods_by_name['GetForwardedReports']._loaded_options = None
   _globals['_MODERATION'].methods_by_name['GetForwardedReports']._serialized_options = b'\220\002\001'
+  _globals['_MODERATION'].methods_by_name['GetSteps']._loaded_options = None
+  _globals['_MODERATION'].methods_by_name['GetSteps']._serialized_options = b'\220\002\001'
   _globals['_MODERATION'].methods_by_name['CountWaiting']._loaded_options = None
   _globals['_MODERATION'].methods_by_name['CountWaiting']._serialized_options = b'\220\002\001'
   _globals['_MODERATION'].methods_by_name['GetOwnData']._loaded_options = None
@@ -50,24 +54,30 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_FINDREPORTEDMEDIAREQ']._serialized_end=153
   _globals['_FINDREPORTEDMEDIARES']._serialized_start=155
   _globals['_FINDREPORTEDMEDIARES']._serialized_end=196
-  _globals['_FINDREPORTEDREQ']._serialized_start=198
-  _globals['_FINDREPORTEDREQ']._serialized_end=228
-  _globals['_FINDREPORTEDRES']._serialized_start=230
-  _globals['_FINDREPORTEDRES']._serialized_end=260
-  _globals['_RECEIVEREPORTREQ']._serialized_start=262
-  _globals['_RECEIVEREPORTREQ']._serialized_end=360
-  _globals['_RECEIVEREPORTRES']._serialized_start=362
-  _globals['_RECEIVEREPORTRES']._serialized_end=380
-  _globals['_GETFORWARDEDREPORTSREQ']._serialized_start=382
-  _globals['_GETFORWARDEDREPORTSREQ']._serialized_end=419
-  _globals['_FORWARDEDREPORTSTRUCT']._serialized_start=421
-  _globals['_FORWARDEDREPORTSTRUCT']._serialized_end=509
-  _globals['_GETFORWARDEDREPORTSRES']._serialized_start=511
-  _globals['_GETFORWARDEDREPORTSRES']._serialized_end=595
-  _globals['_COUNTWAITINGREQ']._serialized_start=597
-  _globals['_COUNTWAITINGREQ']._serialized_end=633
-  _globals['_COUNTWAITINGRES']._serialized_start=635
-  _globals['_COUNTWAITINGRES']._serialized_end=695
-  _globals['_MODERATION']._serialized_start=698
-  _globals['_MODERATION']._serialized_end=1393
+  _globals['_GETSTEPSREQ']._serialized_start=198
+  _globals['_GETSTEPSREQ']._serialized_end=224
+  _globals['_GETSTEPSRES']._serialized_start=226
+  _globals['_GETSTEPSRES']._serialized_end=344
+  _globals['_GETSTEPSRES_STEPSENTRY']._serialized_start=300
+  _globals['_GETSTEPSRES_STEPSENTRY']._serialized_end=344
+  _globals['_FINDREPORTEDREQ']._serialized_start=346
+  _globals['_FINDREPORTEDREQ']._serialized_end=376
+  _globals['_FINDREPORTEDRES']._serialized_start=378
+  _globals['_FINDREPORTEDRES']._serialized_end=408
+  _globals['_RECEIVEREPORTREQ']._serialized_start=410
+  _globals['_RECEIVEREPORTREQ']._serialized_end=508
+  _globals['_RECEIVEREPORTRES']._serialized_start=510
+  _globals['_RECEIVEREPORTRES']._serialized_end=528
+  _globals['_GETFORWARDEDREPORTSREQ']._serialized_start=530
+  _globals['_GETFORWARDEDREPORTSREQ']._serialized_end=567
+  _globals['_FORWARDEDREPORTSTRUCT']._serialized_start=569
+  _globals['_FORWARDEDREPORTSTRUCT']._serialized_end=657
+  _globals['_GETFORWARDEDREPORTSRES']._serialized_start=659
+  _globals['_GETFORWARDEDREPORTSRES']._serialized_end=743
+  _globals['_COUNTWAITINGREQ']._serialized_start=745
+  _globals['_COUNTWAITINGREQ']._serialized_end=781
+  _globals['_COUNTWAITINGRES']._serialized_start=783
+  _globals['_COUNTWAITINGRES']._serialized_end=843
+  _globals['_MODERATION']._serialized_start=846
+  _globals['_MODERATION']._serialized_end=1624
 # @@protoc_insertion_point(module_scope)

@@ -61,6 +61,11 @@ class ModerationStub:
                 request_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsRes.FromString,
                 _registered_method=True)
+        self.GetSteps = channel.unary_unary(
+                '/moderation_service.Moderation/GetSteps',
+                request_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetStepsReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetStepsRes.FromString,
+                _registered_method=True)
         self.CountWaiting = channel.unary_unary(
                 '/moderation_service.Moderation/CountWaiting',
                 request_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.CountWaitingReq.SerializeToString,
@@ -112,6 +117,13 @@ class ModerationServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def GetSteps(self, request, context):
+        """Returns the step, such as warn or undo, of each of these log entries; 1,000 ids at most.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def CountWaiting(self, request, context):
         """Returns the size of the queue. It counts up to 1,000 accounts.
         """
@@ -153,6 +165,11 @@ def add_ModerationServicer_to_server(servicer, server):
                     servicer.GetForwardedReports,
                     request_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsRes.SerializeToString,
+            ),
+            'GetSteps': grpc.unary_unary_rpc_method_handler(
+                    servicer.GetSteps,
+                    request_deserializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetStepsReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_moderation__service__pb2.GetStepsRes.SerializeToString,
             ),
             'CountWaiting': grpc.unary_unary_rpc_method_handler(
                     servicer.CountWaiting,
@@ -301,6 +318,33 @@ class Moderation:
             '/moderation_service.Moderation/GetForwardedReports',
             grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsReq.SerializeToString,
             grpc__services_dot_generated_dot_moderation__service__pb2.GetForwardedReportsRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def GetSteps(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/moderation_service.Moderation/GetSteps',
+            grpc__services_dot_generated_dot_moderation__service__pb2.GetStepsReq.SerializeToString,
+            grpc__services_dot_generated_dot_moderation__service__pb2.GetStepsRes.FromString,
             options,
             channel_credentials,
             insecure,

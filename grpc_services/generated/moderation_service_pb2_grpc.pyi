@@ -44,6 +44,8 @@ class ModerationStub:
     """Files another server's report about a local user, once for each host and key."""
     GetForwardedReports: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.GetForwardedReportsReq, _moderation_service_pb2.GetForwardedReportsRes]
     """Returns the given reports that their reporters asked to forward; 500 ids at most."""
+    GetSteps: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.GetStepsReq, _moderation_service_pb2.GetStepsRes]
+    """Returns the step, such as warn or undo, of each of these log entries; 1,000 ids at most."""
     CountWaiting: _grpc.UnaryUnaryMultiCallable[_moderation_service_pb2.CountWaitingReq, _moderation_service_pb2.CountWaitingRes]
     """Returns the size of the queue. It counts up to 1,000 accounts."""
     GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
@@ -64,6 +66,8 @@ class ModerationAsyncStub(ModerationStub):
     """Files another server's report about a local user, once for each host and key."""
     GetForwardedReports: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.GetForwardedReportsReq, _moderation_service_pb2.GetForwardedReportsRes]  # type: ignore[assignment]
     """Returns the given reports that their reporters asked to forward; 500 ids at most."""
+    GetSteps: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.GetStepsReq, _moderation_service_pb2.GetStepsRes]  # type: ignore[assignment]
+    """Returns the step, such as warn or undo, of each of these log entries; 1,000 ids at most."""
     CountWaiting: _aio.UnaryUnaryMultiCallable[_moderation_service_pb2.CountWaitingReq, _moderation_service_pb2.CountWaitingRes]  # type: ignore[assignment]
     """Returns the size of the queue. It counts up to 1,000 accounts."""
     GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
@@ -111,6 +115,14 @@ class ModerationServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_moderation_service_pb2.GetForwardedReportsRes, _abc.Awaitable[_moderation_service_pb2.GetForwardedReportsRes]]:
         """Returns the given reports that their reporters asked to forward; 500 ids at most."""
+
+    @_abc_1.abstractmethod
+    def GetSteps(
+        self,
+        request: _moderation_service_pb2.GetStepsReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_moderation_service_pb2.GetStepsRes, _abc.Awaitable[_moderation_service_pb2.GetStepsRes]]:
+        """Returns the step, such as warn or undo, of each of these log entries; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def CountWaiting(

@@ -2315,6 +2315,28 @@ class WarnOfDeletionReq(_message.Message):
 Global___WarnOfDeletionReq: _TypeAlias = WarnOfDeletionReq  # noqa: Y015
 
 @_typing.final
+class MailAppealResultReq(_message.Message):
+    DESCRIPTOR: _descriptor.Descriptor
+
+    USER_ID_FIELD_NUMBER: _builtins.int
+    IS_GRANTED_FIELD_NUMBER: _builtins.int
+    user_id: _builtins.str
+    is_granted: _builtins.bool
+    def __init__(
+        self,
+        *,
+        user_id: _builtins.str = ...,
+        is_granted: _builtins.bool = ...,
+    ) -> None: ...
+    _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
+    def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["is_granted", b"is_granted", "user_id", b"user_id"]  # noqa: Y015
+    def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
+    def WhichOneof(self, oneof_group: _Never) -> None: ...
+
+Global___MailAppealResultReq: _TypeAlias = MailAppealResultReq  # noqa: Y015
+
+@_typing.final
 class MailUnreadReq(_message.Message):
     DESCRIPTOR: _descriptor.Descriptor
 

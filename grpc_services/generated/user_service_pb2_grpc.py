@@ -172,6 +172,11 @@ class UserStub:
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.WarnOfDeletionReq.SerializeToString,
                 response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.MailRes.FromString,
                 _registered_method=True)
+        self.MailAppealResult = channel.unary_unary(
+                '/user_service.User/MailAppealResult',
+                request_serializer=grpc__services_dot_generated_dot_user__service__pb2.MailAppealResultReq.SerializeToString,
+                response_deserializer=grpc__services_dot_generated_dot_user__service__pb2.MailRes.FromString,
+                _registered_method=True)
         self.MailUnread = channel.unary_unary(
                 '/user_service.User/MailUnread',
                 request_serializer=grpc__services_dot_generated_dot_user__service__pb2.MailUnreadReq.SerializeToString,
@@ -458,6 +463,13 @@ class UserServicer:
         context.set_details('Method not implemented!')
         raise NotImplementedError('Method not implemented!')
 
+    def MailAppealResult(self, request, context):
+        """Mails the user whether moderators have granted their appeal.
+        """
+        context.set_code(grpc.StatusCode.UNIMPLEMENTED)
+        context.set_details('Method not implemented!')
+        raise NotImplementedError('Method not implemented!')
+
     def MailUnread(self, request, context):
         """Mails the user that notifications are unread, once for each notification_id.
         RESOURCE_EXHAUSTED if the user has had such a mail within the last 55 minutes.
@@ -711,6 +723,11 @@ def add_UserServicer_to_server(servicer, server):
             'WarnOfDeletion': grpc.unary_unary_rpc_method_handler(
                     servicer.WarnOfDeletion,
                     request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.WarnOfDeletionReq.FromString,
+                    response_serializer=grpc__services_dot_generated_dot_user__service__pb2.MailRes.SerializeToString,
+            ),
+            'MailAppealResult': grpc.unary_unary_rpc_method_handler(
+                    servicer.MailAppealResult,
+                    request_deserializer=grpc__services_dot_generated_dot_user__service__pb2.MailAppealResultReq.FromString,
                     response_serializer=grpc__services_dot_generated_dot_user__service__pb2.MailRes.SerializeToString,
             ),
             'MailUnread': grpc.unary_unary_rpc_method_handler(
@@ -1529,6 +1546,33 @@ class User:
             target,
             '/user_service.User/WarnOfDeletion',
             grpc__services_dot_generated_dot_user__service__pb2.WarnOfDeletionReq.SerializeToString,
+            grpc__services_dot_generated_dot_user__service__pb2.MailRes.FromString,
+            options,
+            channel_credentials,
+            insecure,
+            call_credentials,
+            compression,
+            wait_for_ready,
+            timeout,
+            metadata,
+            _registered_method=True)
+
+    @staticmethod
+    def MailAppealResult(request,
+            target,
+            options=(),
+            channel_credentials=None,
+            call_credentials=None,
+            insecure=False,
+            compression=None,
+            wait_for_ready=None,
+            timeout=None,
+            metadata=None):
+        return grpc.experimental.unary_unary(
+            request,
+            target,
+            '/user_service.User/MailAppealResult',
+            grpc__services_dot_generated_dot_user__service__pb2.MailAppealResultReq.SerializeToString,
             grpc__services_dot_generated_dot_user__service__pb2.MailRes.FromString,
             options,
             channel_credentials,

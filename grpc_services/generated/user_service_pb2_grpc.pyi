@@ -101,6 +101,8 @@ class UserStub:
     """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
     WarnOfDeletion: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.WarnOfDeletionReq, _user_service_pb2.MailRes]
     """Mails the user that a rule for automatic deletion is being set."""
+    MailAppealResult: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.MailAppealResultReq, _user_service_pb2.MailRes]
+    """Mails the user whether moderators have granted their appeal."""
     MailUnread: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.MailUnreadReq, _user_service_pb2.MailRes]
     """Mails the user that notifications are unread, once for each notification_id.
     RESOURCE_EXHAUSTED if the user has had such a mail within the last 55 minutes.
@@ -208,6 +210,8 @@ class UserAsyncStub(UserStub):
     """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
     WarnOfDeletion: _aio.UnaryUnaryMultiCallable[_user_service_pb2.WarnOfDeletionReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
     """Mails the user that a rule for automatic deletion is being set."""
+    MailAppealResult: _aio.UnaryUnaryMultiCallable[_user_service_pb2.MailAppealResultReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
+    """Mails the user whether moderators have granted their appeal."""
     MailUnread: _aio.UnaryUnaryMultiCallable[_user_service_pb2.MailUnreadReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
     """Mails the user that notifications are unread, once for each notification_id.
     RESOURCE_EXHAUSTED if the user has had such a mail within the last 55 minutes.
@@ -474,6 +478,14 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.MailRes, _abc.Awaitable[_user_service_pb2.MailRes]]:
         """Mails the user that a rule for automatic deletion is being set."""
+
+    @_abc_1.abstractmethod
+    def MailAppealResult(
+        self,
+        request: _user_service_pb2.MailAppealResultReq,
+        context: _ServicerContext,
+    ) -> _typing.Union[_user_service_pb2.MailRes, _abc.Awaitable[_user_service_pb2.MailRes]]:
+        """Mails the user whether moderators have granted their appeal."""
 
     @_abc_1.abstractmethod
     def MailUnread(

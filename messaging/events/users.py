@@ -102,6 +102,7 @@ class ModerationDecided(Event):
     routing_key = "moderation.decided"
     id: int  # the id of the log entry
     user_id: int
+    step: str = ""  # the step of the log entry, such as suspend, grant or uphold
     at: datetime
 
 

@@ -70,7 +70,8 @@ def log(
     )
     if notifies:
         publish(
-            ModerationDecided(id=entry.id, user_id=user_id, at=timezone.now()), service="moderation"
+            ModerationDecided(id=entry.id, user_id=user_id, step=step, at=timezone.now()),
+            service="moderation",
         )
 
 

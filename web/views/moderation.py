@@ -41,7 +41,7 @@ _COOKIE = "suspension"
 _TWEET_LINK_PATTERN = re.compile(r"(?:^|/)([0-9]{1,19})/?(?:[?#].*)?$")
 _CHAT_SEARCH_LIMIT = 100  # the form searches this many chats and messages for the reported user
 # The heading of each kind of action, and its consequence.
-_ACTION_TEXTS = {
+ACTION_TEXTS = {
     "warn": (gettext_lazy("You were warned"), gettext_lazy("Your account works as before.")),
     "sensitive": (
         gettext_lazy("Posts were marked as sensitive"),
@@ -288,6 +288,17 @@ def _find_posting_time(tweet_id: str) -> str | None:
     return None if moment.date() == EPOCH.date() else format_time(moment)
 
 
+def _is_restored(page: Json) -> bool:
+    """Returns whether the first page of actions shows that every suspension is over."""
+    now = format_time(timezone.now())
+    are_over = [
+        action["undone_at"] or (action["ends_at"] and action["ends_at"] <= now)
+        for action in page["actions"]
+        if action["kind"] == "suspend"
+    ]
+    return bool(are_over) and all(are_over) and not page["next"]
+
+
 def _render_decisions(
     request: Request, read: Callable[..., Json], appeal: Callable[..., Json], **context: object
 ) -> HttpResponse:
@@ -305,7 +316,8 @@ def _render_decisions(
         save,
         actions=actions["actions"],
         cursor=actions["next"],
-        kinds=_ACTION_TEXTS,
+        is_restored=not request.GET.get("cursor") and _is_restored(actions),
+        kinds=ACTION_TEXTS,
         posted_at=_find_posting_time,
         now=format_time(timezone.now()),
         reasons=_translate_reasons(),

@@ -319,6 +319,7 @@ user_service.User/GetTagFollowerIds    UNAUTHENTICATED  none   none   none      
 user_service.User/FindFollowedTags     UNAUTHENTICATED  none   none   none       none
 user_service.User/GetPageLanguages     UNAUTHENTICATED  none   none   none       none
 user_service.User/MailUnread           UNAUTHENTICATED  none   none   none       none
+user_service.User/MailAppealResult     UNAUTHENTICATED  none   none   none       none
 user_service.User/WarnOfDeletion       UNAUTHENTICATED  none   none   none       none
 user_service.User/GetBells             UNAUTHENTICATED  none   none   none       none
 user_service.User/GetFollowedTags      UNAUTHENTICATED  none   none   none       none
@@ -357,6 +358,7 @@ media_service.Media/Claim              UNAUTHENTICATED  found  invalid invalid  
 media_service.Media/ImportUpload       UNAUTHENTICATED  invalid invalid invalid  invalid
 moderation_service.Moderation/CountWaiting UNAUTHENTICATED  none   none   none       none
 moderation_service.Moderation/FindReportedTweets UNAUTHENTICATED  none   none   none       none
+moderation_service.Moderation/GetSteps UNAUTHENTICATED  none   none   none       none
 moderation_service.Moderation/FindReportedUsers UNAUTHENTICATED  none   none   none       none
 moderation_service.Moderation/GetForwardedReports UNAUTHENTICATED  none   none   none       none
 moderation_service.Moderation/ReceiveReport UNAUTHENTICATED  invalid invalid invalid  invalid

@@ -40,7 +40,7 @@ def test_the_person_reads_the_decision_and_nothing_of_reporters(
     assert author.client.get("/users/me/notifications/unread").json()["unread"] == 1
     browser = browse(alice)
     notices, page = browser.get("/notifications").text, browser.get("/settings/moderation").text
-    assert 'href="/settings/moderation">Moderators' in notices
+    assert 'href="/settings/moderation">You were warned' in notices
     assert "&lt;i&gt;Stop" in page
     shown = notices + page + str(actions_against(author))
     assert not [word for word in ("secret", "bob", "mona", str(reporter.id)) if word in shown]

@@ -77,6 +77,7 @@ def test_a_change_during_the_wait_prevents_the_mail(alice, as_alice, bob, drain,
         "unconfirmed": lambda: User.objects.update(email_state="unconfirmed"),
     }
     changes[change]()
+    QueuedMail.objects.filter(kind="suspended").delete()  # the notice of the suspension itself
     assert wait(minutes=16) == []
 
 

@@ -11,6 +11,7 @@ from accounts import services
 from accounts.models import (
     Application,
     Identity,
+    QueuedMail,
     User,
 )
 from tests.support.features.mailbox import deliver, link_in
@@ -101,7 +102,7 @@ def test_unlinking_all_readmits_nobody_who_has_left(
     services.suspend(user_id=Identity.objects.get().user_id)
     identities("unlink", "--all")
     assert not Identity.objects.exists()
-    assert deliver() == {}
+    assert list(QueuedMail.objects.values_list("kind", flat=True)) == ["suspended"]
 
 
 def test_unlinking_names_an_unconfirmed_address(provider: SmallProvider) -> None:
