@@ -22,7 +22,13 @@ CORRECTIONS: dict[str, dict[str, str]] = {
 DELIBERATE_BREAKS: dict[str, dict[str, str]] = {
     "http": {},
     "mastodon": {},
-    "commands": {},
+    "commands": dict.fromkeys(
+        [
+            "manage.py dead_letters send-back > argument 1: no longer accepts 'media_slices'",
+            "manage.py dead_letters show > argument 1: no longer accepts 'media_slices'",
+        ],
+        "Remove `media_slices` from your calls of `dead_letters`",
+    ),
     "variables": {
         **dict.fromkeys(
             ["settings > PRIVACY: is gone", "settings > SECOND_FACTOR: is gone"],
