@@ -157,5 +157,7 @@ def _compare_polls(site: Site, word: str) -> Iterator[str]:
 def _compare_log(site: Site) -> Iterator[str]:
     actions = Counter(site.query("SELECT case_id, kind FROM moderation_action"))
     logged = Counter(site.query("SELECT user_id, step FROM moderation_logentry"))
+    leavers = site.query("SELECT id FROM accounts_user WHERE left_at IS NOT NULL")
+    actions.update((id, "mark_as_left") for (id,) in leavers)
     if actions != logged:
         yield f"the log lacks {actions - logged} and has too many of {logged - actions}"
