@@ -303,7 +303,7 @@ user_service.User/ImportRelations      UNAUTHENTICATED  none   none   none      
 user_service.User/ImportPreferences    UNAUTHENTICATED  none   none   none       none
 user_service.User/FindDeleted          UNAUTHENTICATED  none   none   none       none
 user_service.User/FindEndedSessions    UNAUTHENTICATED  none   none   none       none
-user_service.User/ListRevocations      UNAUTHENTICATED  none   none   none       none
+user_service.User/ListRevocations      UNAUTHENTICATED  found  found  found      found
 user_service.User/GetUnsearchable      UNAUTHENTICATED  none   none   none       none
 user_service.User/GetStandings         UNAUTHENTICATED  found  found  found      found
 user_service.User/AlertModerators      UNAUTHENTICATED  none   none   none       none
