@@ -60,7 +60,7 @@ def test_get_tweets_returns_every_field(alice: User, bob: User) -> None:
         "edited_at": when + timedelta(minutes=1), "visibility": "unlisted", "imported": True,
         "parent_id": 11, "parent_user_id": 12, "root_id": 13, "quote_of": 14, "quote_user_id": 15,
         "parent_url": "https://x.com/zoe/status/7", "parent_name": "zoe",
-        "is_quote_requested": True, "is_private_repost": True,
+        "is_quote_requested": True,
         "is_preview_removed": True, "url": "https://far.example/1", "uri": "https://far.example/2",
         "num_likes": 1, "num_replies": 2, "num_reposts": 3, "num_quotes": 4, **SAMPLES,
         "quote_detached": True, "reply_policy": "following", "quote_policy": "nobody",
@@ -76,7 +76,7 @@ def test_get_tweets_returns_every_field(alice: User, bob: User) -> None:
         media=media.dump([image]),
         mentions=dump_mentions([mention]),
     )
-    entry = write(bob, content="", repost_of=tweet)
+    entry = write(bob, content="", repost_of=tweet, visibility="followers")
     Like.objects.create(tweet=tweet, user_id=bob.id)
     Bookmark.objects.create(id=new_id(), tweet_id=tweet.id, user_id=bob.id)
     Pin.objects.create(id=new_id(), tweet_id=tweet.id, user_id=bob.id)
@@ -86,6 +86,7 @@ def test_get_tweets_returns_every_field(alice: User, bob: User) -> None:
         "id": tweet.id, "entry_id": entry.id, "reposted_by_id": bob.id, "parent_deleted": True,
         "liked": True, "reposted": True, "bookmarked": True, "pinned": True, "muted": True,
         "poll": poll, "choices": (1,), "media": (image,), "link_preview": preview,
+        "is_private_repost": True,
         "entities": Entities(
             mentions=(mention,),
             hashtags=(Hashtag(tag="kůň", start=7, end=11),),

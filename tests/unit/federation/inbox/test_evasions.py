@@ -1,13 +1,14 @@
 """Ways to pose as somebody else, to read too much, or to evade a block or a suspension."""
 
 import re
+from datetime import timedelta
 
 import pytest
+from django.utils import timezone
 from django.utils.html import strip_tags
 
 from accounts import services as accounts
 from accounts.models import User
-from accounts.services.relations.domain_blocks import apply_domain_changes, block_domain
 from common.fediverse.ids import tweet_uri, user_uri
 from grpc_services.clients import media
 from moderation.models import Report, Snapshot
@@ -63,22 +64,25 @@ def test_a_person_who_lost_their_handle_still_shows_their_host(fediverse, peer, 
     assert author["username"] == f"lost-handle.{author['id']}@{peer.host}"
 
 
-@pytest.mark.parametrize("kind", ["person", "domain"])
-def test_a_block_revokes_the_image_of_a_message(
-    fediverse, peer, dora, alice, alices, post, api, kind
+def test_the_image_of_a_message_loads_for_its_server_until_it_is_deleted(
+    fediverse, peer, dora, as_alice, alices, post, api, monkeypatch
 ):
     dora_id = fediverse.look_up(dora.uri).result_id
     id = post(recipient_ids=[str(dora_id)], media_ids=[upload(alices)["id"]])
     fediverse.run()
+    [create] = peer.take()
+    url = create["object"]["attachment"][0]["url"]
     [picture] = media.load(Tweet.objects.get(id=id).media)
-    assert api.get(picture.url).status_code == 200
-    if kind == "person":
-        accounts.block(user_id=alice.id, target_id=dora_id)
-    else:
-        block_domain(user_id=alice.id, domain=peer.domain)
-        apply_domain_changes()
-    fediverse.run()
     assert api.get(picture.url).status_code == 404
+
+    next_year = timezone.now() + timedelta(days=365)
+    with monkeypatch.context() as clock:
+        clock.setattr(timezone, "now", lambda: next_year)
+        assert api.get(url).status_code == 200
+
+    as_alice.delete(f"/tweet/{id}")
+    fediverse.run()
+    assert api.get(url).status_code == 404
 
 
 def test_a_suspended_person_files_no_report(fediverse, dora, alice):
