@@ -120,6 +120,23 @@ def hydrate_tweets(
     return reader.read([tweet.entry_id for tweet in records])
 
 
+def hydrate_written(
+    records: Sequence[Tweet], *, viewer_id: int, get_tweets: GetTweets, people: People | None = None
+) -> list[HydratedTweet]:
+    """Works like `hydrate_tweets`, for the response to a write that was checked and has committed.
+
+    An outage must not make that write look refused, so quoted tweets are then shown as unavailable.
+    """
+    reader = _Reader(viewer_id, get_tweets=get_tweets, people=people)
+    reader.add(records)
+    ids = [tweet.entry_id for tweet in records]
+    with suppress(Unavailable):
+        return reader.read(ids)
+    quoted_ids = {tweet.quote_of for tweet in records if tweet.quote_of}
+    reader.page.entries.update(dict.fromkeys(quoted_ids.difference(ids)))
+    return [reader.page.assemble(*pair) for pair in reader.page.pairs(ids)]
+
+
 def check_visible(tweet: Tweet, *, viewer_id: int | None) -> None:
     """Raises `NotFound` if the viewer may not see the tweet, and so can't act on it."""
     if not is_visible(tweet, viewer_id=viewer_id):

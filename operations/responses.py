@@ -93,6 +93,7 @@ class TweetResponse(TypedDict):
 
 
 class RepostResponse(TweetResponse):
+    private: NotRequired[bool]
     repost_id: str | None
 
 

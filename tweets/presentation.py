@@ -8,11 +8,10 @@ import orjson
 from common.errors import no_such
 from common.http.pagination import Page, format_cursor, serialize_cursors
 from grpc_services.clients.tweets import Tweet
-from hydration.assembly import HydratedTweet
 from hydration.fields import serialize_shape
 from hydration.filters import apply_filters
 from hydration.mentions import without_gone_mentions
-from hydration.read import hydrate_tweets, load_if_available
+from hydration.read import hydrate_written, load_if_available
 from hydration.shapes import Json
 from hydration.visibility import People
 from operations.joined_lists import JoinedList
@@ -34,13 +33,16 @@ def serialize_tweet_response(
         return b'{"message":%b,"tweet":null}' % orjson.dumps(message)
     if tweet.entry_id != tweet.id:
         tweet = replace(tweet, entry_id=tweet.id, reposted_by_id=None, is_private_repost=False)
-    [hydrated_tweet] = _hydrate([tweet], viewer_id, people)
+    [hydrated_tweet] = hydrate_written(
+        [tweet], viewer_id=viewer_id, get_tweets=selectors.get_tweets, people=people
+    )
     return b'{"message":%b,"tweet":%b}' % (orjson.dumps(message), hydrated_tweet.json)
 
 
 def serialize_posted_thread(ids: Sequence[int], *, viewer_id: int) -> bytes:
     """Returns the response with the posts of the viewer's new thread."""
-    tweets = _hydrate(selectors.get_tweets(ids, viewer_id=viewer_id), viewer_id)
+    records = selectors.get_tweets(ids, viewer_id=viewer_id)
+    tweets = hydrate_written(records, viewer_id=viewer_id, get_tweets=selectors.get_tweets)
     return b'{"message":"tweets created","tweets":%b}' % join_json([tweet.json for tweet in tweets])
 
 
@@ -103,11 +105,3 @@ def serialize_versions(page: Page[Version]) -> Json:
 
 def join_json(jsons: Sequence[bytes]) -> bytes:
     return b"[%b]" % b",".join(jsons)
-
-
-def _hydrate(
-    tweets: Sequence[Tweet], viewer_id: int | None, people: People | None = None
-) -> list[HydratedTweet]:
-    return hydrate_tweets(
-        tweets, viewer_id=viewer_id, get_tweets=selectors.get_tweets, people=people
-    )

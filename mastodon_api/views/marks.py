@@ -47,6 +47,7 @@ def repost(call: Call, id: str) -> Status:
     response = tweets.repost(id, private=is_private)
     if (repost_id := response.get("repost_id")) is None:
         return serialize_tweet(call, response["tweet"])
+    is_private = response.get("private", False)
     return serialize_tweet(
         call,
         response["tweet"]

@@ -82,7 +82,8 @@ def repost(caller: SignedIn, tweet_id: str, private: bool = False) -> bytes:
     )
     id = find_repost_id(tweet.id, user_id=caller.viewer_id)
     response = serialize_tweet_response("tweet reposted", tweet, viewer_id=caller.viewer_id)
-    return b'%b,"repost_id":%b}' % (response[:-1], orjson.dumps(id and str(id)))
+    facts = {"repost_id": id and str(id)} | ({"private": True} if tweet.is_private_repost else {})
+    return b"%b,%b" % (response[:-1], orjson.dumps(facts)[1:])
 
 
 @_removes_mark("DELETE /tweet/{tweet_id}/repost", examples.tweet_response("repost taken back"))

@@ -228,6 +228,7 @@ class TweetAnswer(serializers.Serializer[Any]):
 
 
 class RepostAnswer(TweetAnswer):
+    private = serializers.BooleanField(required=False, help_text="only for a private repost")
     repost_id = serializers.CharField(allow_null=True, help_text="null if it was undone meanwhile")
 
 

@@ -25,11 +25,16 @@ from tweets.services.counters import decrement_counter, write_and_count
 def repost(*, tweet_id: int, user_id: int, is_private: bool = False) -> TweetRecord:
     """Reposts the tweet and returns its new state, as `like` does.
 
-    A private repost stays for the user's followers, whether or not the account is locked.
+    A private repost stays for the user's followers, whether or not the account is locked. It
+    replaces an earlier public repost. The result's `is_private_repost` is as it is stored.
     """
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.reposted:
-        return tweet
+        stored = Tweet.objects.filter(repost_of_id=tweet.id, user_id=user_id)
+        was_private = stored.filter(visibility=FOLLOWERS).exists()
+        if was_private or not is_private:
+            return replace(tweet, is_private_repost=was_private)
+        undo_repost(tweet_id=tweet.id, user_id=user_id)
     permissions.share_tweet.check(
         user_id=user_id, author_id=tweet.user_id, visibility=tweet.visibility
     )
@@ -56,7 +61,7 @@ def repost(*, tweet_id: int, user_id: int, is_private: bool = False) -> TweetRec
         if not violates_constraint(error, "tweets_tweet_one_repost", "tweets_tweet.repost_of_id"):
             raise
         return selectors.get_tweet(tweet.id, viewer_id=user_id)
-    return replace(tweet, reposted=True, num_reposts=num_reposts)
+    return replace(tweet, reposted=True, num_reposts=num_reposts, is_private_repost=is_private)
 
 
 def undo_repost(*, tweet_id: int, user_id: int) -> TweetRecord | None:

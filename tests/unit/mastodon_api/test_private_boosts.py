@@ -40,3 +40,13 @@ def test_a_private_boost_stays_private_in_an_open_account(
         [shown] = app_of(follower).get("timelines/home")
         assert (shown["id"], shown["visibility"]) == (boost["id"], "private")
     assert boost["visibility"] == "private"
+
+
+@pytest.mark.parametrize("wishes", [("public", "private"), ("private", "public")])
+def test_a_repeated_boost_narrows_and_never_widens(
+    alice: User, bob: User, carol: User, wishes: tuple[str, str]
+) -> None:
+    id = app_of(alice).post("statuses", status="Snow")["id"]
+    *_, boost = [app_of(bob).post(f"statuses/{id}/reblog", visibility=wish) for wish in wishes]
+    assert (boost["visibility"], boost["reblog"]["reblogs_count"]) == ("private", 1)
+    assert app_of(carol).get(f"statuses/{id}/reblogged_by") == []

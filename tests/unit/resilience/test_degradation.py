@@ -225,6 +225,7 @@ def test_a_tweet_waits_in_the_outbox_without_rabbitmq(
 def test_requests_without_postgresql(
     ask_for: Requests, point_databases: Callable[[int], None], port: int
 ) -> None:
+    ask_for["search"]()  # caches the authors whom bob's searches leave out
     point_databases(port)
 
     assert ask_for.keys() - refused(ask_for) == {"liveness", "feed", "search"}

@@ -264,3 +264,15 @@ def test_strangers_do_not_find_a_locked_account_among_the_reposters(
     [newest] = client.get(f"/tweet/{tweet.id}/reposts?limit=1").json()["users"]
 
     assert newest["username"] == (locked if is_named else carol).username
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_a_stored_mark_is_confirmed_although_a_quoted_author_is_unknown(
+    as_bob: APIClient, tweet: Tweet, carol: User, kind: str, accounts_down: Any
+) -> None:
+    as_bob.get(f"/tweet/{tweet.id}")  # caches the author, and bob's relation to them
+    quoted = TweetFactory.create(user_id=carol.id)
+    quote = TweetFactory.create(user_id=tweet.user_id, quote_of=quoted.id, quote_user_id=carol.id)
+    accounts_down()
+    shown = as_bob.post(f"/tweet/{quote.id}/{kind}").json()["tweet"]
+    assert (shown[KINDS[kind][0]], shown["quoted"]) == (1, None)
