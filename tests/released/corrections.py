@@ -27,7 +27,7 @@ DELIBERATE_BREAKS: dict[str, dict[str, str]] = {
             "manage.py dead_letters send-back > argument 1: no longer accepts 'media_slices'",
             "manage.py dead_letters show > argument 1: no longer accepts 'media_slices'",
         ],
-        "Remove `media_slices` from your calls of `dead_letters`",
+        "Do not pass it as argument 1 of `dead_letters show` or `send-back`",
     ),
     "variables": {
         **dict.fromkeys(
