@@ -43,7 +43,7 @@ def read_chunk(
     reposts = [entry for entry in entries if entry.id != entry.tweet_id]
     people = load_people({entry.user_id for entry in reposts}, viewer_id=viewer_id)
     hidden_ids = {entry.id for entry in reposts if not people.may_list_reposts(entry.user_id)}
-    chunk = hydrate(skeleton, viewer_id)
+    chunk = hydrate(skeleton, viewer_id, is_list=True)
     listed_tweets = [
         tweet
         for tweet in chunk.tweets

@@ -43,7 +43,8 @@ def find_repeating_timelines(entry_id: int, user_ids: Collection[int]) -> set[in
             viewers.setdefault(id, []).append(user_id)
     earlier_tweets: dict[int, list[HydratedTweet]] = {}
     for (_, user_id), tweet in load_for_viewers(viewers).items():
-        earlier_tweets.setdefault(user_id, []).append(tweet)
+        if not tweet.is_for_list:
+            earlier_tweets.setdefault(user_id, []).append(tweet)
 
     def is_repeat(user_id: int) -> bool:
         timeline = timelines[user_id]

@@ -32,7 +32,7 @@ class Chunk(NamedTuple):
 
     skeleton: Skeleton
     tweets: list[HydratedTweet]
-    num_muted: int  # the number of hidden reposts, and of tweets that muted words have removed
+    num_muted: int  # the number of entries that `hydrate` has removed
 
 
 @dataclass(slots=True)
@@ -62,18 +62,22 @@ def read_page(
     return FeedPage(len(skeleton.entries), present(visible_tweets), skeleton.cursor)
 
 
-def hydrate(skeleton: Skeleton, viewer_id: int) -> Chunk:
+def hydrate(skeleton: Skeleton, viewer_id: int, *, is_list: bool = False) -> Chunk:
     """Reads the entries' tweets from the cache, and the rest with one call to each service.
 
     The viewer's muted words remove some tweets, and fold others. Hidden reposts are removed here,
-    before `rules` could take their tweets for shown.
+    before `rules` could take their tweets for shown. So are exclusive lists' entries on Home.
     """
     ids = [entry for entry in skeleton.entries if isinstance(entry, int)]
     if skeleton.cached is None:
         tweets = load(ids, viewer_id=viewer_id)
     else:
         tweets = complete(ids, skeleton.cached, viewer_id=viewer_id)
-    wanted_tweets = [tweet for tweet in tweets if not tweet.is_hidden_repost]
+    wanted_tweets = [
+        tweet
+        for tweet in tweets
+        if not tweet.is_hidden_repost and (is_list or not tweet.is_for_list)
+    ]
     unmuted_tweets = apply_filters(wanted_tweets, "home", viewer_id=viewer_id)
     return Chunk(skeleton, unmuted_tweets, len(tweets) - len(unmuted_tweets))
 

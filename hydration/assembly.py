@@ -40,6 +40,7 @@ class HydratedTweet(NamedTuple):
     may_be_filtered: bool  # see `hydration.filters`
     is_hidden_repost: bool = False  # the feed and lists leave it out, but profiles show it
     hides_from_search: bool = False  # see `People.hides_from_search`
+    is_for_list: bool = False  # Home leaves it to an exclusive list; lists have no direct messages
 
 
 @dataclass(slots=True)
@@ -180,6 +181,7 @@ class PageData:
             people.filters_words_of(tweet.user_id),
             reposter_id is not None and people.hides_reposts_of(reposter_id),
             people.hides_from_search(tweet.user_id),
+            people.is_on_exclusive_list(entry.user_id) and tweet.message_recipient_ids is None,
         )
 
     def _with_poll(self, tweet: Entry) -> bytes:

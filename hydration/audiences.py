@@ -17,7 +17,7 @@ from hydration.read import read_shared_data
 from hydration.visibility import People
 
 # The fields of a relation that the visibility rules need.
-_FACTS = ("following", "blocking", "blocked_by", "muting", "filtering")
+_FACTS = ("following", "blocking", "blocked_by", "muting", "filtering", "on_exclusive_list")
 _NO_MARKS = Marks()
 _UNMARKED = mark_of(_NO_MARKS)
 _BATCH_SIZE = 300  # entries that are read at once

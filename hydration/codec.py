@@ -12,7 +12,8 @@
 - `relations.4:{feed:{viewer_id}}`: a hash from user ids to flags for the viewer's relation: `f` if
   the viewer follows the user; `b` if either blocks the other; `m` if the viewer mutes the user,
   followed by any expiry as a Unix time; `w` if the viewer has muted words; `r` if the viewer hides
-  the user's reposts; `-` for none of these.
+  the user's reposts; `x` if the user is on an exclusive list of the viewer; `-` for none of
+  these.
 
 A key may also hold a lease (`L…`, see `hydration.leases`) or junk: a corrupt value, which the
 checksum detects. Both are treated as cache misses.
@@ -53,7 +54,7 @@ MARK_JSON = {ANONYMOUS: b""} | {
     for digits in product((0, 1), repeat=len(MARKS))
 }
 _BALLOT_PATTERN = re.compile(rb"([0-9]{1,9})/(a?)([0-9]*)")
-_RELATION_PATTERN = re.compile(rb"-|(f)?(?:(b)|(m)([0-9]{1,11})?)?(w)?(r)?")
+_RELATION_PATTERN = re.compile(rb"-|(f)?(?:(b)|(m)([0-9]{1,11})?)?(w)?(r)?(x)?")
 
 
 class CachedEntry(NamedTuple):
@@ -182,6 +183,8 @@ def encode_relation(relation: Relation) -> bytes:
         code += b"w"
     if relation.following and relation.hides_reposts:
         code += b"r"
+    if relation.on_exclusive_list:
+        code += b"x"
     return code or b"-"
 
 
@@ -191,7 +194,7 @@ def decode_relation(code: bytes) -> Relation | None:
     match = _RELATION_PATTERN.fullmatch(code) if code else None
     if match is None:
         return None
-    follows, blocked, muted, until, filtering, hides_reposts = match.groups()
+    follows, blocked, muted, until, filtering, hides_reposts, on_exclusive_list = match.groups()
     return Relation(
         following=bool(follows),
         blocking=bool(blocked),
@@ -199,6 +202,7 @@ def decode_relation(code: bytes) -> Relation | None:
         muted_until=datetime.fromtimestamp(int(until), tz=UTC) if until else None,
         filtering=bool(filtering),
         hides_reposts=bool(hides_reposts),
+        on_exclusive_list=bool(on_exclusive_list),
     )
 
 

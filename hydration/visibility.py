@@ -147,6 +147,10 @@ class People:
         relation = self._relation(user_id)
         return relation.following and relation.hides_reposts
 
+    def is_on_exclusive_list(self, user_id: int) -> bool:
+        """Returns whether the viewer's Home leaves the user out. It always has their own tweets."""
+        return user_id != self.viewer_id and self._relation(user_id).on_exclusive_list
+
     def follows(self, user_id: int) -> bool:
         return self._relation(user_id).following
 

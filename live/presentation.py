@@ -274,6 +274,8 @@ def _serialize_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes
         return None, ()
     if tweet.is_hidden_repost or tweet.left_out_until > time.time():
         topics = tuple(topic for topic in topics if not _is_timeline(topic))
+    elif tweet.is_for_list:
+        topics = tuple(topic for topic in topics if topic != HOME)
     return tweet.json if topics else None, topics
 
 

@@ -96,6 +96,8 @@ class PeopleList(Owned):
     """A named list of users, whose tweets the owner reads as a separate timeline."""
 
     name = models.CharField(max_length=MAX_LIST_NAME_LENGTH)
+    # The owner's Home leaves out the entries of the members.
+    exclusive = models.BooleanField(default=False, db_default=False)
 
     def __str__(self) -> str:
         return f"list {self.id} of {self.user_id}"

@@ -60,13 +60,17 @@ def list_lists(
     request_example={"name": _LIST_EXAMPLE["name"]},
     response_example={"list": _LIST_EXAMPLE},
 )
-def create_list(caller: SignedIn, name: str, idempotency_key: str | None = None) -> Json:
+def create_list(
+    caller: SignedIn, name: str, idempotency_key: str | None = None, exclusive: bool = False
+) -> Json:
     """Make a list of people.
 
     Only you can see the list. You can have up to 50 lists.
     """
     return _list_response(
-        services.create_list(user_id=caller.viewer_id, name=name, key=idempotency_key)
+        services.create_list(
+            user_id=caller.viewer_id, name=name, exclusive=exclusive, key=idempotency_key
+        )
     )
 
 
@@ -92,12 +96,14 @@ def get_list(caller: SignedIn, list_id: str) -> Json:
     request_example={"name": _LIST_EXAMPLE["name"]},
     response_example={"list": _LIST_EXAMPLE},
 )
-def rename_list(caller: SignedIn, list_id: str, name: str | None = None) -> Json:
-    """Rename a list."""
+def rename_list(
+    caller: SignedIn, list_id: str, name: str | None = None, exclusive: bool | None = None
+) -> Json:
+    """Change a list."""
     id = require_id(list_id, "list")
-    if name is None:
-        return _list_response(selectors.get_list(id, user_id=caller.viewer_id))
-    return _list_response(services.rename_list(user_id=caller.viewer_id, list_id=id, name=name))
+    return _list_response(
+        services.update_list(user_id=caller.viewer_id, list_id=id, name=name, exclusive=exclusive)
+    )
 
 
 @operation("DELETE /lists/{list_id}", tag="people", scope="write")
@@ -159,6 +165,11 @@ def _list_response(row: PeopleList) -> Json:
 def _serialize_lists(rows: Sequence[PeopleList]) -> list[Json]:
     member_counts = selectors.count_members([row.id for row in rows])
     return [
-        {"id": str(row.id), "name": row.name, "num_members": member_counts.get(row.id, 0)}
+        {
+            "id": str(row.id),
+            "name": row.name,
+            "exclusive": row.exclusive,
+            "num_members": member_counts.get(row.id, 0),
+        }
         for row in rows
     ]

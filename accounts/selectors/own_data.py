@@ -106,7 +106,12 @@ def _serialize_lists(lists: Sequence[PeopleList]) -> Iterator[Row]:
     ):
         members[list_id].append({"user_id": str(id), "username": name})
     return (
-        {"id": str(people_list.id), "name": people_list.name, "members": members[people_list.id]}
+        {
+            "id": str(people_list.id),
+            "name": people_list.name,
+            "exclusive": people_list.exclusive,
+            "members": members[people_list.id],
+        }
         for people_list in lists
     )
 

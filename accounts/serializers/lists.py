@@ -8,26 +8,31 @@ from rest_framework import serializers
 from accounts.serializers.users import OwnPeopleQuery
 from common.http.pagination import MAX_LIMIT, PageQuery
 from common.http.serializers import (
+    FlagField,
     LineField,
     StrictSerializer,
 )
 from common.ids import ID_PATTERN
 from grpc_services.domain.constants import MAX_LIST_NAME_LENGTH
-from hydration.fields import COUNT, ID, TEXT, Field, ShapeSerializer
+from hydration.fields import COUNT, FLAG, ID, TEXT, Field, ShapeSerializer
 
+_EXCLUSIVE_HELP = "your feed leaves out the tweets and reposts of its members"
 LIST = (
     Field("id", ID, "945678901234567890"),
     Field("name", TEXT, "Neighbours"),
+    Field("exclusive", FLAG, False, _EXCLUSIVE_HELP),
     Field("num_members", COUNT, 0),
 )
 
 
 class ListBody(StrictSerializer):
     name = LineField(max_length=MAX_LIST_NAME_LENGTH)
+    exclusive = FlagField(required=False, help_text=_EXCLUSIVE_HELP)
 
 
 class ListChangesBody(StrictSerializer):
     name = LineField(max_length=MAX_LIST_NAME_LENGTH, required=False)
+    exclusive = FlagField(required=False, help_text=_EXCLUSIVE_HELP)
 
 
 class ListsQuery(PageQuery):

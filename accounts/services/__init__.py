@@ -139,7 +139,7 @@ from accounts.services.relations.lists import (
     create_list,
     delete_list,
     remove_member,
-    rename_list,
+    update_list,
 )
 from accounts.services.relations.tag_follows import follow_tag, unfollow_tag
 from accounts.services.removal import remove_relations

@@ -521,6 +521,7 @@ class RelationStruct(_message.Message):
     IGNORING_FIELD_NUMBER: _builtins.int
     IGNORED_BY_FIELD_NUMBER: _builtins.int
     FILTERING_FIELD_NUMBER: _builtins.int
+    ON_EXCLUSIVE_LIST_FIELD_NUMBER: _builtins.int
     DOMAIN_BLOCKING_FIELD_NUMBER: _builtins.int
     DOMAIN_BLOCKED_BY_FIELD_NUMBER: _builtins.int
     HAS_REMOTE_VIEWER_FIELD_NUMBER: _builtins.int
@@ -554,6 +555,8 @@ class RelationStruct(_message.Message):
     """the user's mute also hides notifications from the viewer"""
     filtering: _builtins.bool
     """the viewer has muted words"""
+    on_exclusive_list: _builtins.bool
+    """the viewer reads the user in a list, and not on Home"""
     domain_blocking: _builtins.bool
     """the viewer blocks a domain of the user"""
     domain_blocked_by: _builtins.bool
@@ -586,6 +589,7 @@ class RelationStruct(_message.Message):
         ignoring: _builtins.bool = ...,
         ignored_by: _builtins.bool = ...,
         filtering: _builtins.bool = ...,
+        on_exclusive_list: _builtins.bool = ...,
         domain_blocking: _builtins.bool = ...,
         domain_blocked_by: _builtins.bool = ...,
         has_remote_viewer: _builtins.bool = ...,
@@ -597,7 +601,7 @@ class RelationStruct(_message.Message):
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _Never  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["blocked_by", b"blocked_by", "blocking", b"blocking", "deleted", b"deleted", "domain_blocked_by", b"domain_blocked_by", "domain_blocking", b"domain_blocking", "filtering", b"filtering", "followed_by", b"followed_by", "following", b"following", "has_remote_viewer", b"has_remote_viewer", "hides_reposts", b"hides_reposts", "ignored_by", b"ignored_by", "ignoring", b"ignoring", "muted_until_ms", b"muted_until_ms", "muting", b"muting", "notifies", b"notifies", "requested", b"requested", "requested_by", b"requested_by", "suspended", b"suspended", "user_id", b"user_id", "version", b"version", "viewer_id", b"viewer_id"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["blocked_by", b"blocked_by", "blocking", b"blocking", "deleted", b"deleted", "domain_blocked_by", b"domain_blocked_by", "domain_blocking", b"domain_blocking", "filtering", b"filtering", "followed_by", b"followed_by", "following", b"following", "has_remote_viewer", b"has_remote_viewer", "hides_reposts", b"hides_reposts", "ignored_by", b"ignored_by", "ignoring", b"ignoring", "muted_until_ms", b"muted_until_ms", "muting", b"muting", "notifies", b"notifies", "on_exclusive_list", b"on_exclusive_list", "requested", b"requested", "requested_by", b"requested_by", "suspended", b"suspended", "user_id", b"user_id", "version", b"version", "viewer_id", b"viewer_id"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     def WhichOneof(self, oneof_group: _Never) -> None: ...
 

@@ -38,10 +38,8 @@ def list_lists_with(call: Call, id: str) -> list[PeopleList]:
 
 @endpoint("POST /api/v1/lists", scope="write:lists")
 def create(call: Call) -> PeopleList:
-    _validate_exclusive(call)
-    return _serialize_list(
-        accounts.create_list(call.params.required("title"), call.idempotency_key)["list"]
-    )
+    title, exclusive = call.params.required("title"), bool(call.params.flag("exclusive"))
+    return _serialize_list(accounts.create_list(title, call.idempotency_key, exclusive)["list"])
 
 
 @endpoint("GET /api/v1/lists/<id:id>", scope="read:lists")
@@ -50,9 +48,9 @@ def get(call: Call, id: str) -> PeopleList:
 
 
 @endpoint("PUT /api/v1/lists/<id:id>", scope="write:lists")
-def rename(call: Call, id: str) -> PeopleList:
-    _validate_exclusive(call)
-    return _serialize_list(accounts.rename_list(id, call.params.text("title"))["list"])
+def update(call: Call, id: str) -> PeopleList:
+    title, exclusive = call.params.text("title"), call.params.flag("exclusive")
+    return _serialize_list(accounts.rename_list(id, title, exclusive)["list"])
 
 
 @endpoint("DELETE /api/v1/lists/<id:id>", scope="write:lists")
@@ -91,19 +89,11 @@ def remove_members(call: Call, id: str) -> None:
         accounts.remove_member(id, user["id"])
 
 
-def _validate_exclusive(call: Call) -> None:
-    """Accepts either value, although no list is exclusive here, as the response says.
-
-    A refusal would lose the title too, and Mastodon for Android does not show that error.
-    """
-    call.params.flag("exclusive")
-
-
 def _serialize_list(people_list: Json) -> PeopleList:
     """Serializes a list. Our lists show all replies, and `followed` is the closest policy."""
     return {
         "id": people_list["id"],
         "title": people_list["name"],
         "replies_policy": "followed",
-        "exclusive": False,
+        "exclusive": people_list["exclusive"],
     }

@@ -243,7 +243,7 @@ class UserUnmuted(Event):
 
 @dataclass(frozen=True, kw_only=True)
 class FiltersChanged(Event):
-    """A user's muted words changed, or a muted word expired."""
+    """A user's muted words or exclusive lists changed, or a muted word expired."""
 
     routing_key = "user.filters_changed"
     user_id: int

@@ -96,14 +96,22 @@ def change_member(request: Request, list_id: int, name: str) -> HttpResponse:
 @form_page
 def edit(request: Request, list_id: int) -> HttpResponse:
     people_list = accounts.get_list(str(list_id))["list"]
-    name = submitted_or_saved_form(request).get("name", people_list["name"])
+    form = submitted_or_saved_form(request)
+    name = form.get("name", people_list["name"])
+    exclusive = "exclusive" in form if "name" in form else people_list["exclusive"]
 
     def save() -> HttpResponse:
-        accounts.rename_list(people_list["id"], name)
+        accounts.rename_list(people_list["id"], name, exclusive)
         return redirect(f"/l/{list_id}")
 
     return handle_form(
-        request, "list_edit.html", save, list=people_list, typed=name, back=f"/l/{list_id}"
+        request,
+        "list_edit.html",
+        save,
+        list=people_list,
+        typed=name,
+        exclusive=exclusive,
+        back=f"/l/{list_id}",
     )
 
 

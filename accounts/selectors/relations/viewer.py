@@ -61,6 +61,15 @@ def _mute_columns(table: str) -> str:
     return "until, hides_notifications" if table == "accounts_mute" else "NULL, NULL"
 
 
+def _exclusive_list_sql(viewer: str, person: str) -> str:
+    """Returns a subquery for an exclusive list of the viewer that has the person."""
+    return f"""(
+        SELECT max(list_id) FROM accounts_listmember
+        WHERE target_id = {person} AND user_id = {viewer}
+        AND (SELECT exclusive FROM accounts_peoplelist WHERE id = list_id)
+    )"""  # noqa: S608 no user input
+
+
 # The SELECT that finds each fact for a list of pairs.
 _PAIR_SQL_BY_FACT = {
     fact: f"SELECT '{fact}', viewer_id, person_id, {_bits_sql(fact)}, {_mute_columns(table)} "  # noqa: S608 no user input
@@ -77,6 +86,8 @@ _PAIR_SQL_BY_FACT = {
     # "filtering" means that the viewer has muted words.
     "filtering": "SELECT 'filtering', viewer_id, person_id, 1, NULL, NULL FROM pair "
     "WHERE (SELECT max(id) FROM accounts_filter WHERE user_id = viewer_id) IS NOT NULL",
+    "on_exclusive_list": "SELECT 'on_exclusive_list', viewer_id, person_id, 1, NULL, NULL "  # noqa: S608 no user input
+    f"FROM pair WHERE {_exclusive_list_sql('viewer_id', 'person_id')} IS NOT NULL",
 }
 _PAIR_SQL_BY_DOMAIN_FACT = {
     fact: f"SELECT '{fact}', viewer_id, person_id, 1, NULL, NULL FROM pair "  # noqa: S608 no user input
@@ -107,7 +118,8 @@ def _lookup_sql(fact: str, column: str) -> str:
 
 _MUTES = tuple(_TABLES)[:2]
 _SQL_BY_FLAG = {fact: _lookup_sql(fact, _bits_sql(fact)) for fact in tuple(_TABLES)[2:]} | {
-    "filtering": "(SELECT count(*) FROM accounts_filter WHERE user_id = %(viewer_id)s)"
+    "filtering": "(SELECT count(*) FROM accounts_filter WHERE user_id = %(viewer_id)s)",
+    "on_exclusive_list": _exclusive_list_sql("%(viewer_id)s", "person.id"),
 }
 _SQL_BY_DOMAIN_FLAG = {
     "domain_blocking": BLOCKING_SQL,

@@ -1,6 +1,7 @@
 """Writes lists of people.
 
-These writes do not publish events, because members are not notified and lists have no fan-out.
+Members are not notified, and lists have no fan-out. So only the writes of an exclusive list publish
+an event, because they change what the owner's Home shows.
 """
 
 from collections.abc import Iterator
@@ -10,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from accounts import permissions, selectors
 from accounts.models import ListMember, PeopleList
+from accounts.services.filters import publish_filters_changed
 from accounts.services.owned import create_once, locked_owner
 from accounts.services.relations.pairs import locked_pair
 from common.database.transactions import with_new_id
@@ -18,28 +20,39 @@ from grpc_services.clients.lists import MAX_MEMBERS
 from grpc_services.domain.constants import MAX_LISTS
 
 
-def create_list(*, user_id: int, name: str, key: str | None = None) -> PeopleList:
+def create_list(
+    *, user_id: int, name: str, exclusive: bool = False, key: str | None = None
+) -> PeopleList:
     def admit(row: PeopleList) -> None:
         num_lists = PeopleList.objects.filter(user_id=user_id).count()
         permissions.make_one_more_list.check(num_lists=num_lists, limit=MAX_LISTS)
         _check_name(row)
 
-    return create_once(PeopleList(user_id=user_id, name=name), key=key, request=name, admit=admit)
+    row = PeopleList(user_id=user_id, name=name, exclusive=exclusive)
+    return create_once(row, key=key, request=[name, exclusive] if exclusive else name, admit=admit)
 
 
-def rename_list(*, user_id: int, list_id: int, name: str) -> PeopleList:
+def update_list(
+    *, user_id: int, list_id: int, name: str | None = None, exclusive: bool | None = None
+) -> PeopleList:
     with locked_owner(user_id):
         row = selectors.get_list(list_id, user_id=user_id)
-        row.name = name
-        _check_name(row)
-        row.save(update_fields=["name"])
+        if name is not None:
+            row.name = name
+            _check_name(row)
+        if exclusive is not None and exclusive != row.exclusive:
+            row.exclusive = exclusive
+            publish_filters_changed([user_id])
+        row.save(update_fields=["name", "exclusive"])
     return row
 
 
 def delete_list(*, user_id: int, list_id: int) -> None:
     with locked_owner(user_id):
-        selectors.get_list(list_id, user_id=user_id).delete()
-        ListMember.objects.filter(list_id=list_id).delete()
+        row = selectors.get_list(list_id, user_id=user_id)
+        row.delete()
+        if ListMember.objects.filter(list_id=list_id).delete()[0] and row.exclusive:
+            publish_filters_changed([user_id])
 
 
 def add_member(*, user_id: int, list_id: int, target_id: int) -> None:
@@ -47,12 +60,14 @@ def add_member(*, user_id: int, list_id: int, target_id: int) -> None:
 
     def write(id: int) -> None:
         with _locked_member(user_id, target_id):
-            selectors.get_list(list_id, user_id=user_id)
+            row = selectors.get_list(list_id, user_id=user_id)
             members = ListMember.objects.filter(list_id=list_id)
             if members.filter(target_id=target_id).exists():
                 return
             permissions.add_one_more_member.check(num_members=members.count(), limit=MAX_MEMBERS)
             members.create(id=id, list_id=list_id, user_id=user_id, target_id=target_id)
+            if row.exclusive:
+                publish_filters_changed([user_id])
 
     with_new_id(write, model=ListMember)
 
@@ -60,8 +75,10 @@ def add_member(*, user_id: int, list_id: int, target_id: int) -> None:
 def remove_member(*, user_id: int, list_id: int, target_id: int) -> None:
     """Removes the target from the list. Idempotent."""
     with locked_owner(user_id):
-        selectors.get_list(list_id, user_id=user_id)
-        ListMember.objects.filter(list_id=list_id, target_id=target_id).delete()
+        row = selectors.get_list(list_id, user_id=user_id)
+        members = ListMember.objects.filter(list_id=list_id, target_id=target_id)
+        if members.delete()[0] and row.exclusive:
+            publish_filters_changed([user_id])
 
 
 @contextmanager

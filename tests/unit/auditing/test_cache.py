@@ -4,6 +4,7 @@ from django.core.management import call_command
 from django.utils import timezone
 
 from accounts.models import Block, User
+from accounts.services import create_list
 from common.ids import new_id
 from common.redis.client import redis_client
 from deploy.local import claims
@@ -55,6 +56,12 @@ bob POST /tweet {"content": "hi", "quote_of": "{0}"}
 bob POST /users/alice/mute
 bob DELETE /users/alice/mute
 bob POST /users/me/filters {"phrase": "snow"}
+bob POST /lists/{list}/members/alice
+bob PATCH /lists/{list} {"exclusive": false}
+bob PATCH /lists/{list} {"exclusive": true}
+bob DELETE /lists/{list}/members/alice
+bob POST /lists/{list}/members/alice
+bob DELETE /lists/{list}
 bob DELETE /follow/{alice}
 bob POST /follow {"following_id": "{alice}"}
 alice POST /users/bob/block
@@ -70,6 +77,7 @@ def test_the_workers_repeat_every_drop(scenario: Scenario) -> None:
         "{0}": scenario.tweets[0],
         "{1}": scenario.reposted,
         "{alice}": scenario.alice.id,
+        "{list}": create_list(user_id=scenario.bob.id, name="Near", exclusive=True).id,
     }
     for line in REQUESTS.strip().splitlines():
         name, method, *rest = line.split(maxsplit=3)

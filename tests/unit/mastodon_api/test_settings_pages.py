@@ -34,11 +34,11 @@ def test_a_phones_language_tag_is_accepted(alices: AppClient, tag: str, code: st
     assert alices.patch(PROFILE, source={"language": tag})["source"]["language"] == code
 
 
-def test_an_exclusive_list_is_saved_as_a_usual_list(alices: AppClient) -> None:
+def test_a_list_stays_exclusive_when_it_is_renamed(alices: AppClient) -> None:
     created = alices.post("lists", title="News", replies_policy="none", exclusive=True)
-    renamed = alices.put(f"lists/{created['id']}", title="Papers", exclusive=True)
+    renamed = alices.put(f"lists/{created['id']}", title="Papers")
 
-    assert (created["exclusive"], created["replies_policy"]) == (False, "followed")
+    assert (created["exclusive"], created["replies_policy"]) == (True, "followed")
     assert renamed == created | {"title": "Papers"}
 
 

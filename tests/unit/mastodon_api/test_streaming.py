@@ -179,6 +179,23 @@ def test_a_list_shows_only_what_its_owner_may_see(
     assert (socket.next_text(), others.read()["status"]) == ("<p>unlisted</p>", 404)
 
 
+def test_an_exclusive_lists_member_is_streamed_to_the_list_alone(
+    process: LiveProcess, alice: User, bob: User, alices: AppClient, bobs: AppClient
+) -> None:
+    bobs.post(f"accounts/{alice.id}/follow")
+    id = services.create_list(user_id=bob.id, name="Near", exclusive=True).id
+    services.add_member(user_id=bob.id, list_id=id, target_id=alice.id)
+    deliver_all()
+    bobs.get("timelines/home")
+    home = Socket(process, bobs).subscribe("user")
+    near = Socket(process, bobs).subscribe("list", list=id)
+
+    post(alices, "by alice")
+    post(bobs, "by bob")
+
+    assert (home.next_text(), near.next_text()) == ("<p>by bob</p>", "<p>by alice</p>")
+
+
 def test_a_muted_word_comes_with_its_filter(
     process: LiveProcess, alices: AppClient, bobs: AppClient
 ) -> None:
