@@ -12,10 +12,9 @@ import orjson
 from hydration.shapes import Json
 from tweets.pages import read_page
 from tweets.selectors import chats
-from tweets.selectors.threads import MAX_ANCESTORS
 
 # This many tweets of the real thread on each side stay, however many newer messages there are.
-_MIN_THREAD_TWEETS = MAX_ANCESTORS // 2
+_MIN_THREAD_TWEETS = 20
 
 
 def add_messages(
@@ -24,7 +23,7 @@ def add_messages(
     descendants: Sequence[Json],
     *,
     viewer_id: int,
-    max_descendants: int,
+    limit: int,
 ) -> tuple[list[Json], list[Json]]:
     """Returns the tweets before and after the message, each with the most important first.
 
@@ -44,8 +43,8 @@ def add_messages(
     find = partial(chats.tweets_of, chat_id)
     read = partial(read_page, find, viewer_id=viewer_id, is_chat=True, context="threads")
     lowest_id = hidden_up_to.get(chat_id, 0)
-    earlier = read(cursor=str(id), since=str(lowest_id), limit=MAX_ANCESTORS)
-    later = read(since=str(max(id, lowest_id)), limit=max_descendants)
+    earlier = read(cursor=str(id), since=str(lowest_id), limit=limit)
+    later = read(since=str(max(id, lowest_id)), limit=limit)
     return (
         _merge(drop_hidden(reversed(ancestors)), earlier.items),
         _merge(drop_hidden(descendants), later.items),

@@ -96,9 +96,9 @@ def read_context(tweet: ThreadPosition, *, viewer_id: int | None) -> Json:
     descendants = _in_reading_order(tweet, replies, gaps)
     if viewer_id and own_json.get("conversation_id"):
         earlier, later = add_messages(
-            own_json, ancestors, descendants, viewer_id=viewer_id, max_descendants=MAX_DESCENDANTS
+            own_json, ancestors, descendants, viewer_id=viewer_id, limit=MAX_DESCENDANTS
         )
-        ancestors = sorted(earlier[:MAX_ANCESTORS], key=_id_of)
+        ancestors = sorted(_cut(earlier), key=_id_of)
         descendants = sorted(_cut(later), key=_id_of)
     else:
         ancestors = _cut(ancestors[::-1])[::-1]

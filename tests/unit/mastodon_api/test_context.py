@@ -199,7 +199,7 @@ def test_a_long_conversation_gives_its_newest_messages(
     count = MAX_DESCENDANTS + 5
     ids = store_messages(alice, [bob], count)
 
-    assert read(bobs, ids[-1]) == (numbers(count - 1 - MAX_ANCESTORS, count - 1), [])
+    assert read(bobs, ids[-1]) == (numbers(count - 1 - MAX_DESCENDANTS, count - 1), [])
     assert read(bobs, ids[0]) == ([], numbers(count - MAX_DESCENDANTS, count))
 
 
@@ -207,11 +207,11 @@ def test_a_long_conversation_does_not_crowd_out_the_parent(
     alice: User, bob: User, alices: AppClient, bobs: AppClient
 ) -> None:
     public = post(alices, "public")
-    store_messages(alice, [bob], MAX_ANCESTORS)
+    store_messages(alice, [bob], MAX_DESCENDANTS)
 
     reply = send(bobs, "@alice reply", public)
 
-    assert read(alices, reply) == (["public", *numbers(1, MAX_ANCESTORS)], [])
+    assert read(alices, reply) == (["public", *numbers(1, MAX_DESCENDANTS)], [])
 
 
 def test_more_messages_need_no_more_queries(
