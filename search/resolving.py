@@ -1,6 +1,7 @@
 """Turns a viewer's search text into a query.
 
-Only operators with usernames, and `in:`, require calls to other services.
+Operators with usernames, and `in:`, require calls to other services. So do the excluded authors,
+unless they are cached.
 """
 
 from collections import defaultdict
