@@ -53,7 +53,7 @@ class Wait(models.TextChoices):
     CONFIRMATION = "confirmation"  # it is a short block, which may turn out to be needless
     SPACING = "spacing"  # its host may still be applying an activity that it builds on
     CONSENT = "consent"  # it repeats a request to quote, which may get its response meanwhile
-    REMOVAL = "removal"  # it is for followers, and its host has not learnt of a removed one
+    REMOVAL = "removal"  # it is for followers, and its host could show it to a removed one
 
 
 class Delivery(models.Model):

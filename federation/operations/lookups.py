@@ -19,9 +19,8 @@ from federation.operations.fills import request_fill
 from federation.protocol import uris
 from federation.selectors import policies
 from federation.serializers import CheckBody, LookupBody, LookupQuery, LookupResponse
-from federation.services import lanes, site
+from federation.services import lanes, refresh_queue, site
 from federation.services.pruning import LOOKUP_LIFETIME
-from federation.services.remote import refresh_queue
 from grpc_services.clients import remote_tweets, tweets
 from hydration.shapes import Json
 from operations.declaring import SignedIn, operation

@@ -5,17 +5,25 @@ who has ever asked to follow its author.
 """
 
 from collections.abc import Collection, Mapping, Sequence
+from datetime import timedelta
 from itertools import batched
 
+from django.db.models import Q
+from django.utils import timezone
+
 from common.database.transactions import atomic
-from federation.models import Actor, Delivery, Exclusion, Follower
+from federation.models import Actor, Delivery, Exclusion, Follower, Refresh, Wait
 from federation.protocol import uris
 from federation.protocol.notes import SharedEntry
 from federation.selectors import entries
-from federation.services.delivery import queueing
+from federation.services import refresh_queue
+from federation.services.delivery import queueing, waiting
 
 # A host with more readers of a post gets it at its shared inbox, unless that is unsafe.
 MAX_PERSONAL_COPIES = 100
+_INBOX_WAIT = timedelta(seconds=30)
+# The other readers on a host wait for this many failed attempts to learn somebody's own inbox.
+_MAX_AWAITED_FAILURES = 3
 
 
 def split(heads: Sequence[Delivery], shared_entries: Mapping[int, SharedEntry]) -> list[Delivery]:
@@ -25,7 +33,10 @@ def split(heads: Sequence[Delivery], shared_entries: Mapping[int, SharedEntry]) 
         entry = shared_entries.get(row.id)
         is_candidate = entry and entry.is_restricted and not row.actor_uri
         if entry and is_candidate and (inboxes := _list_own_inboxes(entry, row.inbox)):
-            _queue_copies(row, inboxes)
+            if "" in inboxes.values() and _fetch_unknown_inboxes(inboxes):
+                waiting.set_aside(row, Q(id=row.id), Wait.REMOVAL, timezone.now() + _INBOX_WAIT)
+            else:
+                _queue_copies(row, {uri: inbox for uri, inbox in inboxes.items() if inbox})
         else:
             remaining_rows.append(row)
     return remaining_rows
@@ -45,7 +56,10 @@ def drop_unread(entry: SharedEntry, rows: Collection[Delivery]) -> list[Delivery
 
 
 def _list_own_inboxes(entry: SharedEntry, inbox: str) -> dict[str, str]:
-    """Returns the readers' inboxes by their ids, or nothing if the shared one must serve them."""
+    """Returns the readers' inboxes by their ids, or nothing if the shared one must serve them.
+
+    An inbox is empty if it is unknown, and the shared one is unsafe.
+    """
     inboxes = {
         actor.uri: actor.own_inbox for actor in entry.actors.values() if actor.inbox == inbox
     }
@@ -53,11 +67,28 @@ def _list_own_inboxes(entry: SharedEntry, inbox: str) -> dict[str, str]:
         follows = Follower.objects.filter(user_id=entry.sender_id, inbox=inbox, is_accepted=True)
         pairs = follows.values_list("actor__uri", "actor__own_inbox")
         inboxes |= dict(pairs[: MAX_PERSONAL_COPIES + 1])
-        if len(inboxes) > MAX_PERSONAL_COPIES:
+        if len(inboxes) > MAX_PERSONAL_COPIES or "" in inboxes.values():
             if not _has_excluded_people(entry.sender_id, inbox):
                 return {}
             inboxes |= dict(pairs)
-    return inboxes if {"", inbox}.isdisjoint(inboxes.values()) else {}
+    elif "" in inboxes.values():
+        return {}
+    return {} if inbox in inboxes.values() else inboxes
+
+
+def _fetch_unknown_inboxes(inboxes: Mapping[str, str]) -> bool:
+    """Has the readers without an inbox read again. Returns whether to wait for the result."""
+    unknown_uris = [uri for uri, inbox in inboxes.items() if not inbox]
+    is_retried = Q(num_failures__gt=0)
+    if len(unknown_uris) < len(inboxes):
+        is_retried &= Q(num_failures__lte=_MAX_AWAITED_FAILURES)
+    is_awaited = False
+    for batch in batched(unknown_uris, queueing.SLICE_SIZE):
+        refreshes = Refresh.objects.filter(actor__uri__in=batch, subject=Refresh.Subject.PROFILE)
+        for actor in Actor.objects.filter(uri__in=batch).exclude(id__in=refreshes.values("actor")):
+            refresh_queue.queue_check(actor, Refresh.Subject.PROFILE)
+        is_awaited |= refreshes.filter(is_retried | Q(due_at__lte=timezone.now())).exists()
+    return is_awaited
 
 
 def _has_excluded_people(user_id: int, inbox: str) -> bool:

@@ -21,7 +21,7 @@ from federation.protocol.incoming import (
 )
 from federation.selectors import policies
 from federation.selectors.rows import find_all, find_first
-from federation.services import batching, reports
+from federation.services import batching, refresh_queue, reports
 from federation.services.delivery import following
 from federation.services.fetching import Fetcher, Task
 from federation.services.inbox import (
@@ -33,7 +33,7 @@ from federation.services.inbox import (
     undoable,
     votes,
 )
-from federation.services.remote import actors, profile_urls, refresh_queue
+from federation.services.remote import actors, profile_urls
 from federation.services.runner import Work
 
 _IS_EARLIER = "signer_id = %(signer_id)s AND awaited_uri = '' AND id < %(id)s ORDER BY id"

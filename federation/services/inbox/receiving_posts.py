@@ -15,9 +15,9 @@ from federation.models import Actor, Incoming
 from federation.protocol import uris
 from federation.protocol.incoming import DELETE_POST, WRAPPED_DELETE, Activity
 from federation.protocol.posts import Post, read_post
-from federation.services import batching
+from federation.services import batching, refresh_queue
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, posts, quotes, refresh_queue, restoring
+from federation.services.remote import actors, posts, quotes, restoring
 from grpc_services.clients import remote_tweets
 
 # A reply waits once, and this long, for a parent that may still come.

@@ -12,10 +12,11 @@ from federation.protocol.incoming import DELETE_POST, Activity
 from federation.protocol.properties import get_text, get_type, get_uri
 from federation.protocol.remote_actors import ACTOR_TYPES, ActorDocument, read_actor, read_pem
 from federation.protocol.signatures import Signature
+from federation.services import refresh_queue
 from federation.services.delivery import hosts
 from federation.services.fetching import Fetcher, Task
 from federation.services.inbox import admitting, catching_up, pool
-from federation.services.remote import actors, refresh_queue
+from federation.services.remote import actors
 from federation.services.runner import PostponedUntil, Work
 
 KEY_FETCH_INTERVAL = timedelta(hours=1)

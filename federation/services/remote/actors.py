@@ -15,10 +15,10 @@ from federation.protocol import uris
 from federation.protocol.remote_actors import ActorDocument, read_actor
 from federation.selectors import policies
 from federation.selectors.actors import list_neighbour_uris
-from federation.services import batching
+from federation.services import batching, refresh_queue
 from federation.services.delivery import holders
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import locked_reposts, refresh_queue, restricting
+from federation.services.remote import locked_reposts, restricting
 from grpc_services.clients import enforcement, remote_people
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.remote_people import RemoteProfile

@@ -13,9 +13,9 @@ from federation.models import Actor, Fill, Job, Refresh
 from federation.protocol import collections, uris
 from federation.protocol.posts import Post, read_post
 from federation.protocol.properties import get_object, get_type, get_uri
-from federation.services import refusals
+from federation.services import refresh_queue, refusals
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, posts, refresh_queue
+from federation.services.remote import actors, posts
 from federation.services.runner import Work
 from grpc_services.clients import accounts, remote_tweets, tweets
 from grpc_services.clients.remote_tweets import MAX_PINS

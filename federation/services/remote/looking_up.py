@@ -8,13 +8,13 @@ from federation.models import Actor, Job, Lookup, Refresh
 from federation.protocol.posts import POST_TYPES, read_post
 from federation.protocol.properties import get_type
 from federation.protocol.remote_actors import read_actor
+from federation.services import refresh_queue
 from federation.services.fetching import Fetcher, Task
 from federation.services.remote import (
     actors,
     fill_queue,
     posts,
     redirects,
-    refresh_queue,
     restoring,
 )
 from federation.services.runner import Work

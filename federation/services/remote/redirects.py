@@ -7,8 +7,9 @@ from django.utils import timezone
 from federation.errors import REFUSALS, Dropped
 from federation.models import Actor
 from federation.protocol import uris
+from federation.services import refresh_queue
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, refresh_queue
+from federation.services.remote import actors
 from grpc_services.clients import remote_people, sharing
 
 

@@ -11,7 +11,7 @@ from common.ids import new_id
 from federation.models import Actor, ActorRestriction, Severity
 from federation.selectors import policies
 from federation.selectors.policies import Policy
-from federation.services.remote import refresh_queue
+from federation.services import refresh_queue
 from grpc_services.clients import enforcement, remote_images
 from messaging import outbox
 from messaging.events import RulesSliced

@@ -2,8 +2,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand
 
-from federation.services import site
-from federation.services.remote import refresh_queue
+from federation.services import refresh_queue, site
 from upkeep import data_lock
 from upkeep.backups.reporting import describe_count
 

@@ -105,6 +105,18 @@ class TestAHostWithManyReaders:
 
         assert list_paths(server) == ["/inbox"]
 
+    def test_an_unknown_inbox_is_no_obstacle_if_nobody_there_was_turned_away(
+        self, server, followers, post, monkeypatch
+    ):
+        monkeypatch.setattr(readers, "MAX_PERSONAL_COPIES", 100)
+        Actor.objects.filter(uri=followers[0].uri).update(own_inbox="")
+        server.peer.received.clear()
+
+        post(visibility="followers")
+        server.settle()
+
+        assert list_paths(server) == ["/inbox"]
+
     @pytest.mark.parametrize("fate", ["unanswered", "refused", "removed", "blocked"])
     def test_only_todays_followers_read(self, server, followers, alice, post, fate):
         accounts.update_profile(user_id=alice.id, locked=True)
@@ -126,10 +138,36 @@ class TestAHostWithManyReaders:
         assert server.receiving.readers[uri] == {person.uri for person in followers}
 
 
-def test_a_reader_whose_own_inbox_is_unknown_still_gets_the_post(server, people, post):
-    Actor.objects.filter(uri=people["true"].uri).update(own_inbox="")
+class TestAReaderWhoseOwnInboxIsUnknown:
+    """An earlier version has read their document, and stored only the shared inbox."""
 
-    post(visibility="followers")
-    server.settle()
+    @pytest.fixture(autouse=True)
+    def _forget_inbox(self, people):
+        Actor.objects.filter(uri=people["true"].uri).update(own_inbox="")
 
-    assert list_paths(server) == ["/inbox"]
+    def deliver(self, server):
+        server.settle()
+        server.network.pass_time(minutes=1)
+        server.settle()
+
+    def test_the_post_waits_until_the_inbox_is_known(self, server, people, post):
+        post(visibility="followers")
+        self.deliver(server)
+
+        assert list_paths(server) == inboxes_of(people["true"], people["loyal"])
+        assert not Delivery.objects.exists()
+
+    def test_the_others_get_the_post_if_the_document_is_lost(self, server, people, post):
+        Actor.objects.filter(uri=people["true"].uri).update(uri=f"{server.peer.url}/lost")
+
+        post(visibility="followers")
+        self.deliver(server)
+
+        assert list_paths(server) == inboxes_of(people["loyal"])
+        assert not Delivery.objects.exists()
+
+    def test_a_direct_message_takes_the_shared_inbox(self, server, people, post):
+        post(f"@{people['true'].handle} hello", visibility="mentioned")
+        server.settle()
+
+        assert list_paths(server) == ["/inbox"]

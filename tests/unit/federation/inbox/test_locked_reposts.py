@@ -7,8 +7,8 @@ from accounts import services as accounts
 from common.fediverse.ids import tweet_uri, user_uri
 from common.ids import STATUS_ID_OFFSET
 from federation.models import Actor
+from federation.services import refresh_queue
 from federation.services.inbox import undoable
-from federation.services.remote import refresh_queue
 from tests.support.features.federating import account_of, share, tweet_of
 from tests.support.servers.loopback_sites import respond
 from tests.support.visitors.third_party import app_of

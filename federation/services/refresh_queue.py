@@ -1,4 +1,4 @@
-"""Queues requests to read an actor or a post again. `refreshing` handles them."""
+"""Queues requests to read an actor or a post again. `remote.refreshing` handles them."""
 
 from datetime import datetime, timedelta
 
