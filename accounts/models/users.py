@@ -192,7 +192,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     # the password links that administrators made, oldest first: a list of `{"maker", "made_at"}`
     password_links = models.JSONField(null=True, blank=True)
     # What else staff did to the account's access, oldest first: a list of `{"kind", "maker",
-    # "made_at", "epoch"}`. The kind is an `Intervention`.
+    # "made_at", "epoch"}`. The kind is an `Intervention`. The operator's maker is empty.
     interventions = models.JSONField(null=True, blank=True)
     # may sign in to the admin
     is_staff = models.BooleanField(default=False)
@@ -303,9 +303,10 @@ class User(AbstractBaseUser, PermissionsMixin):
         return salted_hmac("accounts.User", text, algorithm="sha256").hexdigest()
 
     def list_interventions(self) -> list[dict[str, str]]:
-        """Returns the records as the account's owner sees them."""
+        """Returns the records as the account's owner sees them, without the operator's."""
         names = ("kind", "maker", "made_at")
-        return [{name: record[name] for name in names} for record in self.interventions or ()]
+        records = (record for record in self.interventions or () if record["maker"])
+        return [{name: record[name] for name in names} for record in records]
 
     @property
     def is_remote(self) -> bool:

@@ -156,7 +156,7 @@ def replace_recovery_codes(current: CurrentSession) -> list[str]:
         return replace_codes(user.id)
 
 
-def reset_factors(*, user_id: int, maker: str | None = None) -> None:
+def reset_factors(*, user_id: int, maker: str = "") -> None:
     """Removes all factors and ends all sessions, for the administrator `maker` or the operator."""
     with atomic("accounts"):
         user = User.objects.lock(user_id).get(user_id)
@@ -164,8 +164,7 @@ def reset_factors(*, user_id: int, maker: str | None = None) -> None:
             raise Conflict(_("this account has no second factor"))
         _remove_all(user, mail="factors_reset")
         end_all_sessions(user)
-        if maker:
-            record_intervention(user, Intervention.REMOVED_FACTORS, maker=maker)
+        record_intervention(user, Intervention.REMOVED_FACTORS, maker=maker)
 
 
 def remove_factors_since(user: User, moment: datetime) -> None:

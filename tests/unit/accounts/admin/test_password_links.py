@@ -2,10 +2,12 @@
 
 import time
 from datetime import timedelta
+from io import StringIO
 from typing import Any
 
 import pytest
 from django.contrib.admin.models import LogEntry
+from django.core.management import call_command
 from django.test import Client
 from django.utils import timezone
 from pytest_django import Settings
@@ -260,6 +262,19 @@ def test_the_link_survives_further_help_and_works_once(
 
     assert use_link(link, code=codes[0]).status_code == 200
     assert_refused(use_link(link, code=codes[1]), 422, "link")
+
+
+def test_the_link_survives_the_operators_removal_of_the_factors(
+    browser: Client, alice: User
+) -> None:
+    enrol(alice)
+    link = make_link(browser, alice)
+
+    call_command("reset_second_factor", "alice", stdout=StringIO())
+
+    response = use_link(link)
+    assert response.status_code == 200
+    assert "interventions" not in response.json()
 
 
 def test_further_help_revives_no_void_link(browser: Client, alice: User) -> None:

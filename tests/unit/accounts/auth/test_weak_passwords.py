@@ -1,9 +1,11 @@
 """In production, a new password may be neither common nor like the username."""
 
+import getpass
 import json
 import subprocess
 import sys
 from collections.abc import Callable
+from io import StringIO
 from typing import Any
 
 import pytest
@@ -121,6 +123,19 @@ def test_createsuperuser_refuses_it(monkeypatch: pytest.MonkeyPatch) -> None:
 
     with pytest.raises(CommandError, match="too common"):
         call_command("createsuperuser", interactive=False, **NEWCOMER)
+
+
+@pytest.mark.parametrize(("password", "problem"), [("password", "common"), ("dora-26", "similar")])
+def test_changepassword_refuses_it(
+    dora: User, monkeypatch: pytest.MonkeyPatch, password: str, problem: str
+) -> None:
+    monkeypatch.setattr(getpass, "getpass", lambda _: password)
+    errors = StringIO()
+
+    with pytest.raises(CommandError, match="unchanged"):
+        call_command("changepassword", "dora", stderr=errors)
+
+    assert f"too {problem}" in errors.getvalue()
 
 
 def test_a_test_site_checks_only_the_length() -> None:
