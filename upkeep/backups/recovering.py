@@ -127,8 +127,8 @@ def _delete_embedded_index() -> None:
 def _publish_again(since: datetime) -> None:
     """Marks recent events as pending again, which is safe because handlers are idempotent.
 
-    An audit is not enough: for example, it cannot detect that a media URL still has to be revoked
-    because one user blocked another.
+    An audit is not enough: for example, it cannot detect that an activity still has to be sent to
+    another server.
     """
     for using in connections:
         OutboxEvent.objects.using(using).filter(published_at__gte=since).update(published_at=None)
