@@ -8,14 +8,16 @@ from collections.abc import Sequence
 from django.db.models import Q
 from django.utils import timezone
 
+from common.database.transactions import alias
 from media.models import Ban, Media, State, held_by
 from media.services import bans, changes, claims, link_images, links, releasing
-from messaging import events
+from messaging import events, texts
 from messaging.worker import Handler, Worker
 
 
 def release_from_tweets(batch: Sequence[events.TweetDeleted]) -> None:
     links.release_links([event.id for event in batch])
+    texts.erase_previews(alias("media"), [event.id for event in batch])
     moderated_ids = {event.id for event in batch if event.deleted_by == "moderator"}
     tweet_ids = _find_uploads(batch)
     moderated_media_ids = [

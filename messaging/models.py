@@ -1,7 +1,7 @@
 from typing import ClassVar
 
 from django.db import models
-from django.db.models import Func, Q
+from django.db.models import F, Func, Q
 from django.utils.translation import gettext_lazy
 
 # The body of a `tweet.created` event begins with the tweet's id, as in `{"id":"905226700000000011`.
@@ -54,6 +54,16 @@ class OutboxEvent(models.Model):
             ),
             models.Index(
                 BODY_START, condition=Q(routing_key="tweet.created"), name="messaging_outbox_tweet"
+            ),
+            # for the other events that `messaging.texts` erases; SQLite would not match an `IN`
+            models.Index(
+                F("routing_key"),
+                BODY_START,
+                condition=Q(routing_key="link.previewed")
+                | Q(routing_key="staff.acted")
+                | Q(routing_key="user.registered")
+                | Q(routing_key="user.updated"),
+                name="messaging_outbox_words",
             ),
         ]
 

@@ -7,10 +7,12 @@ of `user.deleted` finds the rows that were committed before the deletion.
 
 from collections.abc import Sequence
 
+from common.database.transactions import alias
 from grpc_services.clients import accounts, tweet_counts
 from grpc_services.clients.tweets import MENTIONED
 from grpc_services.domain import link_previews
 from hydration.invalidate import Change, drop
+from messaging import texts
 from messaging.events import (
     ImagesChanged,
     LinkPreviewed,
@@ -75,6 +77,7 @@ def continue_tweet_cleanup(events: Sequence[RemainsSliced]) -> None:
 
 def remove_users(events: Sequence[UserDeleted]) -> None:
     _remove_user_rows([event.id for event in events])
+    texts.erase_removed_tweets(alias("tweets"), {event.id for event in events})
 
 
 def continue_user_removal(events: Sequence[RemovalSliced]) -> None:

@@ -5,10 +5,12 @@ from django.db import connections
 from django.test import Client
 
 from accounts import services as accounts
-from common.database.transactions import alias
+from common.database.transactions import alias, aliases
 from messaging.codec import decode
 from messaging.models import BODY_START, OutboxEvent
 from tests.support.factories import UserFactory
+from tests.support.features.link_previews import TITLE, linked_site  # noqa: F401 fixture
+from tests.support.features.timelines import Person
 
 WORDS = ("secret", "spoiler", "whisper")
 
@@ -58,11 +60,47 @@ def test_a_deleted_accounts_words_are_erased(tweet_ids, alice, drain):
     assert list_kept_words() == ["innocent"]
 
 
-def test_an_index_finds_the_event_of_a_tweet(db):
+def count_events_with(text):
+    return sum(
+        OutboxEvent.objects.using(using).filter(body__contains=text).count() for using in aliases()
+    )
+
+
+def test_a_deleted_tweets_link_preview_is_erased(linked_site, alice, as_alice):  # noqa: F811
+    first_id, _ = (linked_site.post(Person(alice)) for _ in range(2))
+    assert count_events_with(TITLE) == 2
+
+    as_alice.delete(f"/tweet/{first_id}")
+    linked_site.drain()
+
+    assert count_events_with(TITLE) == 1
+
+
+def test_a_deleted_accounts_name_and_removed_tweets_are_erased(tweet_ids, alice, bob, drain):
+    accounts.update_profile(user_id=alice.id, display_name="Ms Liddell")
+    accounts.update_profile(user_id=bob.id, display_name="Mr Builder")
+    client = Client()
+    client.force_login(UserFactory.create(is_staff=True, is_superuser=True))
+    form = {"action": "delete_selected", "_selected_action": tweet_ids[0], "post": "yes"}
+    client.post("/admin/tweets/tweet/", form)
+    drain()
+    assert [*map(count_events_with, ("secret", "Liddell", "Builder"))] == [1, 1, 1]
+
+    accounts.delete_user(user_id=alice.id)
+    drain()
+
+    assert [*map(count_events_with, ("secret", "Liddell", "Builder"))] == [0, 0, 1]
+
+
+@pytest.mark.parametrize(
+    ("routing_key", "index"),
+    [("tweet.created", "messaging_outbox_tweet"), ("link.previewed", "messaging_outbox_words")],
+)
+def test_an_index_finds_the_event_of_a_tweet(db, routing_key, index):
     if connections["default"].vendor == "postgresql":
         connections["default"].cursor().execute("SET LOCAL enable_seqscan = off")
     events = OutboxEvent.objects.alias(start=BODY_START)
 
-    plan = events.filter(routing_key="tweet.created", start__in=["a", "b"]).explain()
+    plan = events.filter(routing_key=routing_key, start__in=["a", "b"]).explain()
 
-    assert "messaging_outbox_tweet" in plan
+    assert index in plan
