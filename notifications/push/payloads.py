@@ -8,6 +8,7 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop, ngettext
 
+from common.decision_titles import DECISION_TITLES
 from common.fediverse.handles import is_handle, shorten_handle
 from common.languages import current_language
 from common.limits.counts import MAX_PUSH_BODY_LENGTH
@@ -101,7 +102,7 @@ def _describe(notification: Json, subscription: Subscription) -> Json:
         body = f"{body[: MAX_PUSH_BODY_LENGTH - 1]}…"
     return {
         "icon": site_of(subscription) + (actor["avatar_url"] or f"/avatars/{actor['id']}.png"),
-        "title": _(_find_title(notification)) % {"name": name},
+        "title": _find_title(notification) % {"name": name},
         "body": body,
     }
 
@@ -109,8 +110,8 @@ def _describe(notification: Json, subscription: Subscription) -> Json:
 def _find_title(notification: Json) -> str:
     kind = kind_of(notification)
     if kind == "message" and len(notification["tweet"]["recipient_ids"]) > 1:
-        return _GROUP_MESSAGE_TITLE
-    return _TITLES[kind]
+        return _(_GROUP_MESSAGE_TITLE)
+    return str(DECISION_TITLES.get(notification.get("decision", "")) or _(_TITLES[kind]))
 
 
 def _preview(tweet: Json) -> str:

@@ -17,6 +17,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from accounts import operations as accounts
+from common.decision_titles import DECISION_TITLES
 from common.errors import Invalid, NotFound, Unauthenticated, Unavailable
 from common.fediverse.handles import is_handle
 from common.http.throttling import client_address
@@ -40,33 +41,20 @@ _SUSPENDED_URL = "/suspended"
 _COOKIE = "suspension"
 _TWEET_LINK_PATTERN = re.compile(r"(?:^|/)([0-9]{1,19})/?(?:[?#].*)?$")
 _CHAT_SEARCH_LIMIT = 100  # the form searches this many chats and messages for the reported user
-# The heading of each kind of action, and its consequence.
-ACTION_TEXTS = {
-    "warn": (gettext_lazy("You were warned"), gettext_lazy("Your account works as before.")),
-    "sensitive": (
-        gettext_lazy("Posts were marked as sensitive"),
-        gettext_lazy(
-            "Readers see their pictures, or the text if there are none, only after a press."
-        ),
+_CONSEQUENCES = {
+    "warn": gettext_lazy("Your account works as before."),
+    "sensitive": gettext_lazy(
+        "Readers see their pictures, or the text if there are none, only after a press."
     ),
-    "limit": (
-        gettext_lazy("Your account was hidden from search, trends and public lists"),
-        gettext_lazy("Your followers and visitors of your profile still see your posts."),
-    ),
-    "suspend": (
-        gettext_lazy("Your account was suspended"),
-        gettext_lazy("Nobody sees your profile and posts."),
-    ),
-    "remove": (gettext_lazy("Posts were removed"), gettext_lazy("They cannot be restored.")),
-    "remove_media": (
-        gettext_lazy("Pictures were removed"),
-        gettext_lazy("They cannot be restored."),
-    ),
-    "remove_preview": (
-        gettext_lazy("Link previews were removed"),
-        gettext_lazy("The posts and their links stay. New posts with these links get no preview."),
+    "limit": gettext_lazy("Your followers and visitors of your profile still see your posts."),
+    "suspend": gettext_lazy("Nobody sees your profile and posts."),
+    "remove": gettext_lazy("They cannot be restored."),
+    "remove_media": gettext_lazy("They cannot be restored."),
+    "remove_preview": gettext_lazy(
+        "The posts and their links stay. New posts with these links get no preview."
     ),
 }
+_ACTION_TEXTS = {kind: (DECISION_TITLES[kind], text) for kind, text in _CONSEQUENCES.items()}
 
 
 @signed_in
@@ -317,7 +305,7 @@ def _render_decisions(
         actions=actions["actions"],
         cursor=actions["next"],
         is_restored=not request.GET.get("cursor") and _is_restored(actions),
-        kinds=ACTION_TEXTS,
+        kinds=_ACTION_TEXTS,
         posted_at=_find_posting_time,
         now=format_time(timezone.now()),
         reasons=_translate_reasons(),

@@ -12,6 +12,8 @@ from pytest_django import Settings
 from accounts import services as accounts
 from accounts.models import User
 from mastodon_api.ids import tweet_id_of
+from moderation.permissions import Moderator
+from moderation.services import deciding
 from notifications import services
 from notifications.models import Group, Inbox, Notification, Push, Subscription
 from notifications.push.selectors import BROWSER_LIFETIME
@@ -44,6 +46,18 @@ def test_each_kind_leads_to_its_page(
         ("Bob followed you", "", "/@bob"),
     }
     assert Push.objects.count() == 0
+
+
+def test_a_push_names_the_moderators_decision(
+    alice: User, device: Device, push_service: PushService
+) -> None:
+    root = Moderator(id=1, username="root", is_superuser=True)
+    [action] = deciding.take_actions(root, "warn", user_id=alice.id)
+    assert push_service.titles(device) == ["You were warned"]
+
+    deciding.appeal(user_id=alice.id, action_id=action.id, text="It was a joke")
+    deciding.grant(root, user_id=alice.id, action_id=action.id)
+    assert "Moderators granted your appeal" in push_service.titles(device)
 
 
 def test_each_device_has_its_own_choice(
