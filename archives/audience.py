@@ -45,21 +45,21 @@ def choose_visibility(
 ) -> str:
     """Returns the narrower of the archived and the chosen visibility.
 
-    Without a choice, the tweets of an open account are for followers in a locked one, like its new
-    tweets.
+    Without a choice, a locked account's tweets are for its followers, like its new tweets. Only a
+    tweet that an account has published despite its lock stays public.
     """
     if not chosen:
-        is_newly_locked = is_locked and source.was_locked is False
+        is_newly_locked = is_locked and not source.was_locked
         is_unsure = not archived or _may_reach_strangers(source)
         chosen = FOLLOWERS if is_newly_locked or is_unsure else PUBLIC
     archived = archived or chosen
     return narrowest(archived if archived in VISIBILITIES else MENTIONED, chosen)
 
 
-def needs_lock(visibility: str, source: Source) -> bool:
+def needs_lock(visibility: str, source: Source, *, was_local_only: bool) -> bool:
     """Returns whether following an open account would show the tweet to somebody new."""
     was_open_to_all = source.was_locked is False and not _may_reach_strangers(source)
-    return visibility == FOLLOWERS and not was_open_to_all
+    return visibility == FOLLOWERS and (was_local_only or not was_open_to_all)
 
 
 def _may_reach_strangers(source: Source) -> bool:

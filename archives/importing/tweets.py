@@ -106,15 +106,20 @@ def _make_plan(
                 tweet.visibility, visibility, tweet.source, is_locked=user.locked
             ),
         )
+        widest = audience.choose_visibility(
+            tweet.visibility, visibility, tweet.source, is_locked=False
+        )
         if is_new and skips_deleted and tweet.author_id == user.id:
             outcome.report(tweet, _DELETED_MESSAGE)
-        elif to_repair and _is_wider(to_repair.visibility, post.visibility):
+        elif to_repair and _is_wider(to_repair.visibility, widest):
             outcome.add(tweet, None)
             outcome.report(tweet, _WIDER_VISIBILITY_MESSAGE)
         elif is_new or to_repair:
             if to_repair:  # new continuations must not be more visible than the existing tweet
                 post = replace(post, visibility=to_repair.visibility)
-            elif audience.needs_lock(post.visibility, tweet.source):
+            elif audience.needs_lock(
+                post.visibility, tweet.source, was_local_only=tweet.is_local_only
+            ):
                 plan.needs_lock = plan.needs_lock or tweet
             group_size = attachments.find_group_size(tweet, earlier_imports)
             media = _import_media(tweet, user.id, to_repair, were_any_removed, group_size)

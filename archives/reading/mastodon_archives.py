@@ -145,9 +145,8 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
     plain_text = html_text.as_text(html, names, _read_hashtags(post))
     text = with_poll(plain_text, options)
     visibility = _visibility_of(post)
-    is_marked_local = visibility in ("public", "unlisted") and bool(
-        _LOCAL_ONLY_PATTERN.search(plain_text)
-    )
+    has_local_mark = bool(_LOCAL_ONLY_PATTERN.search(plain_text))
+    is_marked_local = has_local_mark and visibility in ("public", "unlisted")
     summary = post.get("summary") or ""
     is_warning_lost = not isinstance(summary, str)
     warning = " ".join(optional_text(summary).split())
@@ -173,6 +172,7 @@ def _read_post(post: Json, where: str, zip: Zip | None, folder: str) -> Tweet:
         key=_key_of(post["id"]),
         created_at=_time_of(post),
         visibility="followers" if is_marked_local else visibility,
+        is_local_only=has_local_mark or bool(post.get("localOnly")),
         url=_uri_of(post.get("url")) or post["id"],
         parent_key=parent and _key_of(parent),
         parent_url=parent if post.get("inReplyTo") else None,

@@ -126,6 +126,7 @@ class Tweet(Attributes):
     created_at: datetime
     visibility: str | None  # None if the archive does not say
     source: Source = field(default_factory=Source)
+    is_local_only: bool = False  # only the users of the archive's server could read it
     alias: str = ""
     author_id: int = 0  # the author's id on the exporting site; only in our own archives
     url: str = ""  # the original's URL, which shows any media that can't be imported

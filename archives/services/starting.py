@@ -17,7 +17,8 @@ from common.ids import created_at, first_id_at, new_id
 from common.limits.media import MAX_ARCHIVE_BYTES, MEGABYTE
 from common.limits.periods import JOB_RETENTION
 from common.storage import stored_files, uploads
-from grpc_services.clients import own_data
+from grpc_services.clients import accounts, own_data
+from grpc_services.domain.constants import PUBLIC
 
 # Limits per user.
 MAX_DAILY_JOBS: dict[str, int] = {Kind.EXPORT: 5, Kind.IMPORT: 20}
@@ -100,6 +101,9 @@ def start_import(
     except FileNotFoundError:  # the processes don't share one storage
         raise Unavailable.of_backend("the upload was lost: try again later") from None
 
+    if job.content == "tweets" and not visibility and _is_open(user_id):
+        job.visibility = PUBLIC  # the import's own lock must not narrow its later tweets
+
     if not is_final:
         stored_files.move(upload, files.upload_key(job.id))
     try:
@@ -110,6 +114,11 @@ def start_import(
     if saved_job is not job:
         files.delete_folder(job.id)
     return saved_job
+
+
+def _is_open(user_id: int) -> bool:
+    user = accounts.find_user(user_id=user_id)
+    return user is not None and not user.locked
 
 
 def remove_own_job(job_id: int, *, user_id: int) -> None:

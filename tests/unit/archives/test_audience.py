@@ -53,9 +53,9 @@ def older_archive(url: str) -> bytes:
     return zipped({"manifest.json": json.dumps(manifest), "tweets.jsonl": own_tweet(1)})
 
 
-def mastodon_zip(*, locked: bool) -> bytes:
+def mastodon_zip(*, locked: bool, posts: str = FOR_FOLLOWERS) -> bytes:
     actor = json.dumps({"manuallyApprovesFollowers": locked})
-    return zipped({"outbox.json": FOR_FOLLOWERS, "actor.json": actor})
+    return zipped({"outbox.json": posts, "actor.json": actor})
 
 
 def test_a_public_site_asks_who_may_read_what_was_written_for_members(
@@ -147,6 +147,54 @@ def test_tweets_for_followers_lock_the_account_unless_anybody_could_follow(
     import_file(bob, content, visibility=visibility)
 
     assert User.objects.get(id=bob.id).locked == locks
+
+
+@pytest.mark.parametrize(
+    "post",
+    [
+        toot(1, localOnly=True),
+        toot(1, "<p>between us \N{EYE}</p>"),
+        toot(1, "<p>between us \N{EYE}</p>", to=[f"{ACTOR}/followers"]),
+    ],
+    ids=["Hometown", "glitch-soc", "for followers"],
+)
+def test_a_local_only_post_locks_the_account_and_narrows_no_other_post(
+    bob: User, post: dict[str, Any], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(applying, "_BATCH_WEIGHT", 1)
+
+    start(bob, mastodon_zip(locked=False, posts=outbox(post, toot(2))))
+
+    assert User.objects.get(id=bob.id).locked
+    assert visibilities(bob) == ["followers", "public"]
+
+
+@pytest.mark.parametrize(
+    ("content", "visibility"),
+    [
+        (outbox(toot(1)).encode(), "followers"),
+        (mastodon_zip(locked=False, posts=outbox(toot(1))), "followers"),
+        (mastodon_zip(locked=True, posts=outbox(toot(1))), "public"),
+    ],
+    ids=["unknown", "open", "locked"],
+)
+def test_a_locked_account_keeps_tweets_public_only_if_a_locked_account_wrote_them(
+    bob: User, content: bytes, visibility: str
+) -> None:
+    Person(bob).client.patch("/users/me", {"locked": True})
+
+    start(bob, content)
+
+    assert visibilities(bob) == [visibility]
+
+
+def test_the_lock_of_an_import_does_not_hinder_the_next_one(bob: User) -> None:
+    posts = outbox(toot(1), toot(2, to=[f"{ACTOR}/followers"]))
+    start(bob, posts.encode())
+
+    _, causes = import_file(bob, mastodon_zip(locked=False, posts=posts), visibility=None)
+
+    assert not any("for more readers" in cause for cause in causes)
 
 
 def test_the_followers_of_a_club_were_not_just_anybody(
