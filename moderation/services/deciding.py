@@ -145,8 +145,12 @@ def _close_appeal(
 
 
 def write_note(moderator: Moderator, case: Case, text: str) -> None:
+    """Repeating the newest note changes nothing, so a form that is sent twice saves one."""
     with atomic("moderation"):
         notes = open_case(case.id, case.username).notes
+        newest = notes.order_by("-id").values_list("moderator", "text").first()
+        if newest == (moderator.username, text):
+            return
         notes.create(id=new_id(), moderator=moderator.username, text=text)
         log("note", "", moderator=moderator.username, user_id=case.id, notifies=False)
 

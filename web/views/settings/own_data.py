@@ -2,8 +2,10 @@
 
 from collections.abc import Callable
 from functools import partial
+from hashlib import sha256
 from typing import Any, cast
 
+from django.core.files import File
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
@@ -13,7 +15,7 @@ from common.errors import Forbidden, Invalid, NotFound, ServiceError, Unauthenti
 from common.http.multipart import takes_files
 from common.http.pagination import MAX_LIMIT
 from common.idempotency import derive_form_key
-from common.limits.media import MAX_ARCHIVE_BYTES
+from common.limits.media import MAX_ARCHIVE_BYTES, MEGABYTE
 from common.storage import uploads
 from web.display.archive_jobs import describe_job, translate_problem
 from web.identities import find_identity
@@ -56,10 +58,19 @@ def upload(request: Request) -> HttpResponse:
         names = ("kind", "visibility")
         options: dict[str, Any] = {name: request.POST.get(name) or None for name in names}
         options["deleted_tweets"] = request.POST.get("deleted_tweets") or "skip"
+        options["idempotency_key"] = _derive_import_key(request, files[0])
         with uploads.stored(files[0], is_archive=True) as key, acting_after_upload(request):
             archives.start_import(key, files[0].name or "", **options)
 
     return _submit(request, "import", start) if request.method == "POST" else redirect(_PAGE_URL)
+
+
+def _derive_import_key(request: Request, file: File[bytes]) -> str | None:
+    """Includes the file, because a form that Back has restored may send another one."""
+    form_key = derive_form_key(request.POST)
+    digest = sha256(file.read(MEGABYTE)).hexdigest()[:16]
+    file.seek(0)
+    return form_key and f"{form_key[:32]}-{file.size}-{digest}"
 
 
 @signed_in

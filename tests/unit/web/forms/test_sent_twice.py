@@ -2,20 +2,23 @@
 
 import pytest
 from django.contrib.admin.models import LogEntry
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db.models import Model
 from django.test import Client
 from selectolax.lexbor import LexborHTMLParser
 
 from accounts.models import Announcement, Filter, Invitation, ListMember, PeopleList, User
 from archives.models import Job
+from moderation.models import Note
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.features.moderation import QUEUE
 from tests.unit.web.conftest import Visit
 
 INVITATION = {"note": "Choir", "max_uses": "1", "expires_at": "2100-01-01T09:00"}
 
 
 def fill(client: Client, path: str, values: dict[str, str]) -> dict[str, str | None]:
-    [key] = LexborHTMLParser(client.get(path).text).css("input[type=hidden][name=key]")
+    key, *_ = LexborHTMLParser(client.get(path).text).css("input[type=hidden][name=key]")
     return {"key": key.attributes["value"], **values}
 
 
@@ -74,3 +77,22 @@ def test_a_changed_or_reopened_form_adds_another_row(admin_client: Client) -> No
     admin_client.post(path, fill(admin_client, path, INVITATION))
 
     assert Invitation.objects.count() == 3
+
+
+def test_each_file_starts_one_import(visit: Visit, alice: User) -> None:
+    client = visit(alice)
+    key = LexborHTMLParser(client.get("/settings/data").text).css("#import [name=key]")
+    form = {"key": key[0].attributes["value"] if key else "", "kind": "follows"}
+
+    for content in (b"@bob", b"@bob", b"@dan"):
+        file = SimpleUploadedFile("names.txt", content)
+        assert client.post("/settings/data/import", form | {"file": file}).status_code == 302
+
+    assert Job.objects.count() == 2
+
+
+def test_a_moderators_note_is_saved_once(admin_client: Client, alice: User) -> None:
+    for text in ("Called her", "Called her", "She apologized"):
+        admin_client.post(f"{QUEUE}{alice.id}/change/", {"note": "1", "text": text})
+
+    assert Note.objects.count() == 2
