@@ -11,7 +11,7 @@ from typing import NamedTuple
 from django.utils.translation import gettext as _
 
 from common.errors import Invalid
-from common.fediverse.domain_tables import MILD_SEVERITIES, find_domain_column
+from common.fediverse.domain_tables import find_domain_column, find_severity_column, read_severity
 from common.fediverse.domains import find_domain
 from common.languages import format_number
 from common.limits.media import MEGABYTE
@@ -26,7 +26,6 @@ MAX_RULES = 50_000
 _MAX_COMMENT_LENGTH = 1000
 _COLUMNS = ("domain", "severity", "reject_media", "reject_reports", "public_comment", "obfuscate")
 _FLAGS = ("reject_media", "reject_reports", "obfuscate")
-_SEVERITIES = {"suspend": "suspend", "suspended": "suspend", **MILD_SEVERITIES}
 _COLUMN_BY_TITLE = {tables.to_title(name): name for name in _COLUMNS}
 _DELIMITER = re.compile(f"[{tables.DELIMITERS}]")
 # A spreadsheet evaluates a cell that begins with such a sign, unless an apostrophe precedes it.
@@ -37,6 +36,7 @@ _ESCAPED_FORMULA = re.compile(r"""(^|;)'(?=[\s"]*+[-+=@])""")
 class DomainList(NamedTuple):
     rules: list[DomainRule]
     problems: list[str]  # one for each skipped line
+    guessed_comment: str  # an example, if comments were read in a code page that may be wrong
 
 
 def parse_domain(text: str) -> str:
@@ -57,6 +57,7 @@ def read(content: bytes) -> DomainList:
     rules: dict[str, DomainRule] = {}
     problems: list[str] = []
     names: list[str] = []
+    guessed_comment = ""
     for count, row in enumerate(tables.read_rows(io.BytesIO(content), max_lines=2 * MAX_RULES)):
         if count - bool(names) == MAX_RULES:
             raise Invalid(
@@ -74,13 +75,15 @@ def read(content: bytes) -> DomainList:
             try:
                 rule = _read_rule(named_cells, cells)
                 rules.setdefault(rule.domain, rule)
+                if row.is_guessed and not rule.public_comment.isascii():
+                    guessed_comment = guessed_comment or rule.public_comment
             except Invalid as error:
                 domain = to_line(named_cells.get("domain", "")[:80])
                 problems.append(
                     _("Line %(line)s (%(domain)s): %(problem)s")
                     % {"line": row.number, "domain": domain, "problem": error}
                 )
-    return DomainList(list(rules.values()), problems)
+    return DomainList(list(rules.values()), problems, guessed_comment)
 
 
 def _read_header(cells: Sequence[str]) -> list[str]:
@@ -90,6 +93,8 @@ def _read_header(cells: Sequence[str]) -> list[str]:
         return []
     names = [_COLUMN_BY_TITLE.get(tables.to_title(cell).lstrip("#"), "") for cell in cells]
     names[column] = "domain"
+    if (severity_column := find_severity_column(cells)) is not None:
+        names[severity_column] = "severity"
     return names
 
 
@@ -101,11 +106,8 @@ def _name_cells(cells: Sequence[str]) -> dict[str, str]:
 
 
 def _read_rule(cells: Mapping[str, str], row: Sequence[str]) -> DomainRule:
-    """Without a severity in its column, a mild one under any other title counts."""
     domain = parse_domain(tables.to_word(cells.get("domain", "")).partition("#")[0])
-    mild_words = (word for word in map(tables.to_word, row) if word in MILD_SEVERITIES)
-    word = tables.to_word(cells.get("severity", "")) or next(mild_words, "suspend")
-    severity = _SEVERITIES.get(word)
+    severity = read_severity(cells.get("severity", ""), row)
     if severity is None:
         raise Invalid(_("the severity must be suspend, silence or noop"))
     flags = {name: tables.read_truth(cells.get(name, "")) for name in _FLAGS}

@@ -5,10 +5,16 @@ from datetime import datetime
 from math import ceil
 
 from django.utils import timezone
+from django.utils.translation import gettext_noop
 
 from archives.importing.outcomes import Outcome
 from archives.reading.records import Preference
 from grpc_services.clients import imports
+
+_GUESSED_MESSAGE = gettext_noop(
+    "the file is not in UTF-8, so check this name; if it is wrong, delete the list, save the file "
+    "as UTF-8 and import it again"
+)
 
 
 def apply(preferences: Sequence[Preference], user_id: int, outcome: Outcome) -> None:
@@ -26,6 +32,8 @@ def apply(preferences: Sequence[Preference], user_id: int, outcome: Outcome) -> 
     refusals = imports.add_preferences(requests, user_id=user_id)
     for preference, refusal in zip(preferences, refusals, strict=True):
         outcome.add(preference, refusal)
+        if preference.is_guessed and not refusal:
+            outcome.report(preference, _GUESSED_MESSAGE)
 
 
 def seconds_until(until: datetime | None) -> int:

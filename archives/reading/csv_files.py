@@ -180,7 +180,7 @@ def read(file: IO[bytes], kind: Kind, name: str = "") -> Iterator[ListEntry | Pr
     header = _find_header(head)
     first = header.number or _find_first_data_line(head)
     possible_title = None if header.titles else _find_possible_title(head)
-    for number, text, _typed in chain(head, lines):
+    for number, text, *_others in chain(head, lines):
         cells = split_words(text)
         is_title = number < first and not _find_handles_or_urls(cells, kind)
         if not (is_title or text.startswith("#") or _titles(cells) == header.titles):
@@ -280,7 +280,7 @@ def _find_header(head: Sequence[Row]) -> _Header:
     first = _find_first_data_line(head)
     top = [line for line in head if not first or line.number <= first]
     for known_titles, lines in ((_ADDRESS_TITLES, head), (ACCOUNT_TITLES, top)):
-        for number, text, _typed in lines:
+        for number, text, *_others in lines:
             titles = _titles(split_words(text))
             for title in known_titles:
                 if title in titles:
@@ -290,7 +290,7 @@ def _find_header(head: Sequence[Row]) -> _Header:
 
 def _find_first_data_line(head: Sequence[Row]) -> int:
     """Returns the number of the first line that is not a heading, in a list without a header."""
-    for number, text, _typed in head:
+    for number, text, *_others in head:
         first = split_words(text)[0]
         is_heading = " " in first or any(
             re.fullmatch(f"{pattern}:?", first) for pattern in _KIND_BY_NAME

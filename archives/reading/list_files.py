@@ -31,16 +31,14 @@ class _Columns(NamedTuple):
 
 
 def read(file: IO[bytes]) -> Iterator[Record]:
-    rows = (
-        (number, text, _split(to_normal_form("NFC", typed)))
-        for number, text, typed in csv_files.read_rows(file)
-    )
+    rows = ((row, _split(to_normal_form("NFC", row.typed))) for row in csv_files.read_rows(file))
     sample = list(islice(rows, _SAMPLE_ROWS))
-    header_number = next((number for number, _, cells in sample if _find_columns(cells)), 0)
-    is_swapped = _has_members_first(cells for _, _, cells in sample)
+    header_number = next((row.number for row, cells in sample if _find_columns(cells)), 0)
+    is_swapped = _has_members_first(cells for _, cells in sample)
     name, columns = "", None
     short_names: dict[str, str] = {}
-    for number, text, cells in chain(sample, rows):
+    guessed_names: set[str] = set()
+    for (number, text, _typed, is_guessed), cells in chain(sample, rows):
         where = f"line {number}"
         if header := _find_columns(cells):
             columns = header
@@ -55,7 +53,10 @@ def read(file: IO[bytes]) -> Iterator[Record]:
             continue
         full_name = storable(_FORMULA_ESCAPE_PATTERN.sub(r"\1", pair[0])).replace("\xa0", " ")
         if name != (name := _shorten(full_name, short_names)):
-            yield Preference(where=where, kind="lists", text=name)
+            needs_check = is_guessed and not full_name.isascii() and name not in guessed_names
+            if needs_check:
+                guessed_names.add(name)
+            yield Preference(where=where, kind="lists", text=name, is_guessed=needs_check)
         host = (member["host"] or "").rstrip(".")
         yield ListEntry(
             where=where,

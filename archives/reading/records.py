@@ -98,6 +98,7 @@ class Preference:
     where: str
     text: str  # the name, the phrase, the hashtag or the domain
     kind: str  # the section of our archive, or "domains"
+    is_guessed: bool = False  # the text was read in a code page that may be the wrong one
     # The remaining fields apply only to muted words.
     whole_word: bool = True
     contexts: tuple[str, ...] = ()

@@ -23,14 +23,16 @@ MAX_LINE_LENGTH = 10_000
 _MAX_CELL_LINES = 50  # a quoted cell may span this many lines
 _SAMPLE_BYTES = MEGABYTE // 2
 
-# Unicode, and the code pages in which spreadsheets save CSV.
+# Unicode, and the code pages in which spreadsheets save CSV on Windows, macOS, DOS and Unix.
 _ENCODINGS = (
     *("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "utf-32-le", "utf-32-be"),
-    *("cp1250", "cp1251", "cp1252", "cp1253", "cp1254", "cp1255", "cp1256", "mac-roman"),
+    *("cp1250", "cp1251", "cp1252", "cp1253", "cp1254", "cp1255", "cp1256", "cp1257", "cp874"),
     *("cp932", "cp949", "gb18030", "big5hkscs"),
+    *("mac-roman", "mac-latin2", "mac-cyrillic", "cp850", "cp852", "cp857", "cp866"),
+    *("iso8859-2", "koi8-r", "euc_jis_2004"),
 )
 # A short name often fits several code pages equally well, and the Western one is the most common.
-_WEIGHTS = {"cp1252": 1.1}
+_WEIGHTS = {"cp1252": 3}
 _ASCII_WORD_PATTERN = re.compile(rb"(?<![^\s,;])[^\0\s,;\x80-\xff]*+(?:[\s,;]|\Z)")
 
 _INVISIBLE_PATTERN = re.compile("[\0\x1a\xad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
@@ -48,6 +50,7 @@ class Row(NamedTuple):
     number: int  # of its first line
     text: str
     typed: str  # the text before its characters were normalized
+    is_guessed: bool  # the file is in a code page, so the letters beyond ASCII may be wrong
 
 
 def read_rows(file: IO[bytes], *, max_lines: int) -> Iterator[Row]:
@@ -60,8 +63,11 @@ def read_rows(file: IO[bytes], *, max_lines: int) -> Iterator[Row]:
     for line in _read_lines(file, max_lines):
         has_odd_quote = line.text.count('"') % 2
         if pending and has_odd_quote and _CELL_END_PATTERN.match(line.text):
-            numbers, texts, typed_texts = zip(*pending, line, strict=True)
-            yield Row(numbers[0], " ".join(texts), " ".join(typed_texts))
+            lines = [*pending, line]
+            yield lines[0]._replace(
+                text=" ".join(part.text for part in lines),
+                typed=" ".join(part.typed for part in lines),
+            )
             pending = []
             continue
         if has_odd_quote or len(pending) == _MAX_CELL_LINES:
@@ -76,6 +82,7 @@ def read_rows(file: IO[bytes], *, max_lines: int) -> Iterator[Row]:
 
 def _read_lines(file: IO[bytes], max_lines: int) -> Iterator[Row]:
     source, skipped = _decode(file), 0
+    is_guessed = not source.encoding.startswith("utf")
     try:
         for number in range(1, max_lines + 2):
             typed = source.readline(MAX_LINE_LENGTH + 1)
@@ -87,7 +94,7 @@ def _read_lines(file: IO[bytes], max_lines: int) -> Iterator[Row]:
                 )
             text = normalize(typed)
             if not _NO_DATA_PATTERN.fullmatch(text):
-                yield Row(number, text.strip(" \n"), typed.strip(" \n\ufeff"))
+                yield Row(number, text.strip(" \n"), typed.strip(" \n\ufeff"), is_guessed)
             elif (skipped := skipped + len(text)) > MEGABYTE:
                 raise Invalid(
                     _("has too many empty lines before line %(line)s; remove them")

@@ -86,7 +86,7 @@ def import_page(request: HttpRequest) -> HttpResponse:
 
 
 def _build_preview(form: _ImportForm) -> Json | None:
-    listed_rules, problems = form.cleaned_data["file"]
+    listed_rules, problems, guessed_comment = form.cleaned_data["file"]
     allows = form.cleaned_data["purpose"] == "allow"
     new_rules = rules.select_new(_as_allowed(listed_rules) if allows else listed_rules)
     file_name = to_line(str(form.files["file"]))
@@ -110,6 +110,7 @@ def _build_preview(form: _ImportForm) -> Json | None:
         "num_existing": len(listed_rules) - len(new_rules),
         "num_follows": sum(follows.values()),
         "follows": Counter(follows).most_common(_MAX_LISTED),
+        "guessed_comment": guessed_comment,
         "num_problems": len(problems),
         "problems": problems[:_MAX_LISTED],
     }

@@ -124,3 +124,18 @@ def test_a_timed_mute_in_our_archive_does_not_become_endless(alice, bob, carol, 
     accounts.mute(user_id=alice.id, target_id=bob.id, duration=3600)
     assert import_file(carol, export(sign_in(alice)).fp.getvalue()) == (1, [])
     assert Mute.objects.get(user=carol).until
+
+
+@pytest.mark.parametrize(
+    ("name", "encoding", "num_problems"),
+    [("Żółw", "cp1250", 1), ("Niños", "cp850", 1), ("Niños", "utf-8", 0), ("Choir", "cp850", 0)],
+)
+def test_a_name_in_a_guessed_code_page_is_reported_once(
+    alice: User, bob: User, carol: User, name: str, encoding: str, num_problems: int
+) -> None:
+    text = f"{name};@bob;Bob López\nBand;@bob\n{name};@carol\n"
+
+    _, causes = import_file(alice, text.encode(encoding), kind="lists")
+
+    assert ["as UTF-8" in cause for cause in causes] == [True] * num_problems
+    assert ListMember.objects.count() == 3

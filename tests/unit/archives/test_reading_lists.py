@@ -140,7 +140,12 @@ def test_lists_of_people_keep_their_names(way):
     [
         ("Родители", "cp1251"),
         ("Chöre Süd", "mac_roman"),
+        ("Chöre Süd", "cp850"),
+        ("Родители", "cp866"),
+        ("Родители", "koi8-r"),
         ("Přátelé", "cp1250"),
+        ("Tėvai", "cp1257"),
+        ("Bob\u2019s friends", "cp1252"),
         ("合唱団の友達", "cp932"),
         *((name, "cp1252") for name in ("Niños", "España", "Música", "Crème", "Città", "Größe")),
     ],

@@ -1,12 +1,16 @@
 """Moderators' rules for domains, and the admin's pages."""
 
+import io
 import re
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
 
 from accounts import services as accounts
 from accounts.models import User
+from archives.reading import domain_files
+from archives.reading.records import Preference
 from common.fediverse.ids import tweet_uri
 from federation import domain_lists
 from federation.models import (
@@ -159,7 +163,7 @@ def test_a_plain_list_can_allow_domains(moderator):
     ids=["comments", "url", "spreadsheet", "tabs"],
 )
 def test_lists_are_read_as_people_save_them(content):
-    [rule], problems = domain_lists.read(content)
+    [rule], problems, _ = domain_lists.read(content)
 
     assert (rule.domain, rule.severity, problems) == ("xn--bcher-kva.example", "suspend", [])
 
@@ -168,9 +172,41 @@ def test_lists_are_read_as_people_save_them(content):
 def test_a_row_with_a_mild_severity_is_never_suspended(header):
     text = f"{header}spam.example,silence\nfriend.example,noop\nbad.example,suspend"
 
-    rules, problems = domain_lists.read(text.replace(",", ";").encode())
+    rules, problems, _ = domain_lists.read(text.replace(",", ";").encode())
 
     assert ([rule.severity for rule in rules], problems) == (["silence", "noop", "suspend"], [])
+
+
+@pytest.mark.parametrize(
+    ("text", "severities"),
+    [
+        ("Domain;Notiz\na.example;Ausblenden\nb.example;Erlauben", ["silence", "noop"]),
+        ("Domain;Stufe\na.example;Sperren\nb.example;eingeschränkt", ["suspend"]),
+        ("domain,action\na.example,block\nb.example,silence for now", ["suspend"]),
+        ("Domaine;Sévérité\na.example;Suspendre\nb.example;masquer", ["suspend"]),
+        ("a.example # silence\nb.example # spam", ["silence", "suspend"]),
+    ],
+)
+def test_neither_import_suspends_for_a_milder_or_unknown_severity(
+    text: str, severities: list[str]
+) -> None:
+    rules = domain_lists.read(text.encode()).rules
+    records = domain_files.read(io.BytesIO(text.encode()))
+
+    assert [rule.severity for rule in rules] == severities
+    blocked = [record.text for record in records if isinstance(record, Preference)]
+    assert blocked == [rule.domain for rule in rules if rule.severity == "suspend"]
+
+
+@pytest.mark.parametrize(("encoding", "asks"), [("cp850", True), ("utf-8", False)])
+def test_the_preview_shows_a_comment_in_a_guessed_code_page(
+    moderator: Client, encoding: str, asks: bool
+) -> None:
+    file = SimpleUploadedFile("list.csv", "a.example,suspend,,,Belästigung".encode(encoding))
+
+    page = moderator.post(f"{RULES}import/", {"file": file, "purpose": "block"}).text
+
+    assert ("as UTF-8" in page, "Belästigung" in page) == (asks, asks)
 
 
 @pytest.mark.parametrize(
@@ -186,7 +222,7 @@ def test_a_row_with_a_mild_severity_is_never_suspended(header):
     ids=["German", "French", "note", "one cell", "Cyrillic", "stray quote"],
 )
 def test_a_spreadsheet_changes_no_rule(content, rejects_media, comment):
-    [rule], problems = domain_lists.read(content)
+    [rule], problems, _ = domain_lists.read(content)
 
     assert (rule.domain, rule.severity, problems) == ("a.example", "suspend", [])
     assert (rule.reject_media, rule.public_comment) == (rejects_media, comment)
@@ -253,6 +289,6 @@ def test_the_admin_finds_a_remote_person_and_cannot_make_them_staff(fediverse, d
 
 
 def test_a_header_may_have_spaces_in_place_of_underscores():
-    [rule], _ = domain_lists.read(b"Domain,Reject Media\na.example,TRUE")
+    [rule], *_ = domain_lists.read(b"Domain,Reject Media\na.example,TRUE")
 
     assert rule.reject_media
