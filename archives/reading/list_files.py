@@ -90,9 +90,16 @@ def _find_columns(cells: Sequence[str]) -> _Columns | None:
 
 
 def _has_members_first(rows: Iterable[Sequence[str]]) -> bool:
-    """Compares whole columns, because a single list may be named like a handle."""
-    pairs = (cells[:2] for row in rows if len(cells := [*filter(None, row)]) > 1)
-    return sum(_rate_as_member(first) - _rate_as_member(second) for first, second in pairs) > 0
+    """Compares whole columns, because a single list may be named like a handle.
+
+    If both columns could be usernames, the lists' names have capitals and repeat more.
+    """
+    pairs = [cells[:2] for row in rows if len(cells := [*filter(None, row)]) > 1]
+    if lead := sum(_rate_as_member(first) - _rate_as_member(second) for first, second in pairs):
+        return lead > 0
+    firsts, seconds = {first for first, _ in pairs}, {second for _, second in pairs}
+    has_capitals_last = all(map(str.islower, firsts)) and not any(map(str.islower, seconds))
+    return has_capitals_last and len(firsts) > len(seconds)
 
 
 def _rate_as_member(cell: str) -> int:

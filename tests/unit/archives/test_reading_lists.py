@@ -167,6 +167,8 @@ def test_a_code_page_that_shows_too_late_asks_for_utf_8():
         "Member,List\n@alice,Choir\n@bob,Choir\n",
         "@alice,Choir\n@bob,Choir\n",
         "Choir,alice\nChoir,bob\n",
+        "Choir,Alice\nChoir,Bob\n",
+        "alice,Choir\nbob,Choir\n",
         "Choir,@alice,soprano\nChoir,@bob,bass\n",
         "Choir;@alice;soprano, alto\nChoir;@bob;\n",
         "Our club;2026\nName;Benutzername;Liste\nAlice Brandt;alice;Choir\nBob;bob;Choir\n",
