@@ -13,7 +13,9 @@ from typing import NamedTuple
 import orjson
 from django.http import QueryDict
 
+from grpc_services.domain.constants import MENTIONED, narrowest
 from hydration.shapes import Json
+from web.forms.composer_form import Destination
 
 # The form field `opened` holds the digest of the post as it was when it was opened. If the post was
 # not stored yet, it holds this prefix and the post's identity, which old autosaves lack.
@@ -63,6 +65,28 @@ def find_place(posts: list[Json], post: Json, form: QueryDict) -> Place:
     replaces = is_own or is_same or digest(stored_post) == opened
     identity = _split_key(stored_post)[0] if replaces else ""
     return Place(position, replaces, not (replaces or is_unsaved), f"{identity}.{writer}")
+
+
+def digest_audience(draft: Json) -> str:
+    """Returns the value of the form field `opened_audience`."""
+    return digest({"visibility": _get_choice(draft), "to": draft["recipient_ids"]})
+
+
+def undoes_narrowing(draft: Json, destination: Destination, form: QueryDict) -> bool:
+    """Returns whether the form adds readers to an audience that was chosen after it was opened."""
+    if form.get("opened_audience") in (None, "", digest_audience(draft)):
+        return False
+    if destination.visibility == MENTIONED == draft["visibility"]:
+        return not set(destination.recipient_ids) <= set(draft["recipient_ids"] or ())
+    if destination.visibility == _get_choice(draft):
+        return False
+    stored = draft["visibility"] or draft["widest_visibility"] or ""
+    return narrowest(stored, destination.visibility) != narrowest(destination.visibility)
+
+
+def _get_choice(draft: Json) -> str:
+    """Returns the visibility that the author has chosen, or "" for the default."""
+    return "" if draft["widest_visibility"] else draft["visibility"] or ""
 
 
 def read_index(form: Json, max_index: int) -> int:

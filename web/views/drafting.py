@@ -48,6 +48,9 @@ _GONE_MESSAGE = gettext_lazy(
 _CONFLICT_MESSAGE = gettext_lazy(
     "This draft was changed elsewhere. Both versions are kept: remove the one you don't want."
 )
+_AUDIENCE_MESSAGE = gettext_lazy(
+    "This draft's audience was changed elsewhere, and stays as it was chosen there. Check it."
+)
 
 
 @takes_files
@@ -111,7 +114,8 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
     """Saves the edited post in the draft, and performs the action of the clicked button.
 
     The stored post is replaced only if no other form has changed it since it was opened. Otherwise
-    both versions are kept, so that an outdated page cannot overwrite newer text.
+    both versions are kept, so that an outdated page cannot overwrite newer text. Nor can it widen
+    a newer audience.
     """
     form, posts = request.POST, draft["parts"]
     index, replaces, has_conflict, key = draft_parts.find_place(posts, post, form)
@@ -130,21 +134,23 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
     reply_policy = form.get("reply_policy", posts[0].get("reply_policy"))
     if reply_policy and not destination.reply_to:
         new_posts[0]["reply_policy"] = reply_policy
+    keeps_audience = draft_parts.undoes_narrowing(draft, destination, form)
+    audience: Json = {
+        "reply_to": destination.reply_to,
+        "visibility": destination.visibility or "usual",
+        "recipient_ids": destination.recipient_ids,
+    }
     with (
         explaining_errors(is_thread=len(new_posts) > 1),
         recipients.explaining_rejected_recipients(destination.to),
     ):
-        tweets.change_draft(
-            draft["id"],
-            parts=new_posts,
-            reply_to=destination.reply_to,
-            visibility=destination.visibility or "usual",
-            recipient_ids=destination.recipient_ids,
-        )
+        tweets.change_draft(draft["id"], parts=new_posts, **({} if keeps_audience else audience))
 
-    if has_conflict:
-        if submitted_posts:
-            messages.error(request, str(_CONFLICT_MESSAGE))
+    if keeps_audience:
+        messages.error(request, str(_AUDIENCE_MESSAGE))
+    if has_conflict and submitted_posts:
+        messages.error(request, str(_CONFLICT_MESSAGE))
+    if has_conflict or keeps_audience:
         return redirect(f"{draft_url(draft)}?part={index}")
     action = form.get("do") or form.get("usual", "")
     if action == "post":
@@ -216,6 +222,7 @@ def _open(request: Request, draft: Json) -> HttpResponse:
         "is_stored": True,
     }
     position = {"part": str(index), "opened": opened if is_new else draft_parts.digest(post)}
+    position["opened_audience"] = draft_parts.digest_audience(draft)
     # The URL may name an autosave that is older than the draft's current posts.
     autosave = _name_autosave(draft, request.GET) if opened else ""
     response = _render_draft(request, draft, position, context, autosave=autosave)
@@ -243,6 +250,7 @@ def _render_draft(
         "draft": presented_draft,
         "back": draft_list_url(draft),
         "opened": opened,
+        "opened_audience": form.get("opened_audience", ""),
         "before": before,
         "after": after,
         "is_full": len(before + after) + 1 >= MAX_THREAD_POSTS,

@@ -11,7 +11,7 @@ import { holdForm } from "./single_submit.js";
 import { toast } from "./toast.js";
 
 const DEBOUNCE_MS = 120;
-const AUTOSAVE_FIELDS = ["content", "visibility", "content_warning", "language", "key", "opened", "to_names", "reply_policy", "quote_policy"];
+const AUTOSAVE_FIELDS = ["content", "visibility", "content_warning", "language", "key", "opened", "opened_audience", "to_names", "reply_policy", "quote_policy"];
 const DIALOG_SUFFIX = "-dialog";
 const CHANGED_MESSAGE = gettext("Not posted yet, because you changed it");
 const MENTION_OR_URL_PATTERN = /[@＠][\w.-]+|https?:\/\/\S+/g;

@@ -12,6 +12,7 @@ from accounts.models import User
 from common.errors import Invalid
 from tests.support.factories import TweetFactory
 from tests.support.features.drafts import make_due, posted
+from tests.support.features.timelines import Person
 from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
 from tests.unit.web.conftest import Visit
@@ -200,3 +201,45 @@ def test_an_autosave_of_an_outdated_part_can_be_opened(
     html = client.get(f"/drafts/{draft_id}?part=3&opened={opened}").text
 
     assert f'data-autosave="{draft_id}-3-{opened}"' in html
+
+
+@pytest.mark.parametrize("action", ["post", "save"])
+@pytest.mark.parametrize("new_text", ["one", "one, in confidence"])
+def test_an_outdated_page_does_not_widen_the_audience(
+    composer: Any, action: str, new_text: str
+) -> None:
+    press(composer, "save", content="one")
+    outdated_page = composer.client.get(f"/drafts/{Draft.objects.get().id}")
+    press(outdated_page, "save", content=new_text, visibility="followers", key="another tab")
+
+    page = press(outdated_page, action)
+
+    assert "audience was changed elsewhere" in page.text
+    assert (posted(), Draft.objects.get().visibility) == ([], "followers")
+    press(page, "post", visibility="public")
+    assert {tweet.visibility for tweet in Tweet.objects.all()} == {"public"}
+
+
+def test_an_outdated_page_may_narrow_the_audience(composer: Any) -> None:
+    press(composer, "save", content="one")
+    outdated_page = composer.client.get(f"/drafts/{Draft.objects.get().id}")
+    press(outdated_page, "save", visibility="unlisted", key="another tab")
+
+    press(outdated_page, "post", visibility="followers")
+
+    assert Tweet.objects.get().visibility == "followers"
+
+
+def test_an_outdated_page_does_not_restore_a_removed_recipient(
+    alice: User, bob: User, carol: User, visit: Visit
+) -> None:
+    api = Person(alice).client
+    message = {"parts": [{"content": "psst"}], "recipient_ids": [str(bob.id), str(carol.id)]}
+    id = api.post("/users/me/drafts", message).json()["draft"]["id"]
+    outdated_page = visit(alice).get(f"/drafts/{id}")
+    api.patch(f"/users/me/drafts/{id}", {"recipient_ids": [str(bob.id)]})
+
+    page = press(outdated_page, "post", visibility="mentioned", to_names="@bob @carol")
+
+    assert "audience was changed elsewhere" in page.text
+    assert Draft.objects.get().recipient_ids == [bob.id]
