@@ -6,7 +6,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from django.test import override_settings
 
+from common import file_urls
 from deploy.local.conditions import wait_until
 from tests.formats import (
     club_5,
@@ -101,7 +103,8 @@ def test_what_is_due_happens_once_and_the_rest_stays(
     with serve(tmp_path, at=later + 3600, REGISTRATION="approval", **environment) as site:
         credentials = read_credentials(format, vendor)
         site.use_tokens(credentials.tokens)
-        assert find_losses(site, list_lasting(before, format), format=format) == []
+        lasting = sign_unlinked_files(list_lasting(before, format), tmp_path / "var")
+        assert find_losses(site, lasting, format=format) == []
         site.log_in(TRANSIENT)
 
         posted, asked = site.do("bob", "GET", f"/users/{TRANSIENT}/tweets")["tweets"]
@@ -116,7 +119,7 @@ def test_what_is_due_happens_once_and_the_rest_stays(
         assert read_own(site, "bob", "jobs")["jobs"] == []
         assert OPEN_REPORT in read_case(site, "bob")
         assert APPEAL in read_case(site, SPAMMER)
-        assert CLOSED_REPORT not in read_case(site, SPAMMER)
+        assert CLOSED_REPORT in read_case(site, SPAMMER)  # the waiting appeal keeps it
         if format >= 4:
             assert_format_4_has_aged(site, credentials, before, format)
         if format >= 5:
@@ -223,6 +226,19 @@ def list_lasting(before: list[Read], format: int) -> list[Read]:
     case = next(old.path for old in before if moderating_4.SUSPENDED_APPEAL in str(old.body))
     [user_id] = re.findall(r"\d+", case)
     return [old for old in lasting if old.path not in (f"/users/{user_id}", "/users/me/queue")]
+
+
+def sign_unlinked_files(reads: list[Read], data_dir: Path) -> list[Read]:
+    """Signs the files that no response among the reads gives a URL for, as they may be private."""
+    bodies = str([old.body for old in reads])
+    secret_key = json.loads((data_dir / "keys.json").read_text())["secret_key"]
+    with override_settings(SECRET_KEY=secret_key):
+        return [
+            old._replace(path=file_urls.for_other_server(old.path, is_public=False))
+            if file_urls.ROUTE in old.path and old.path not in bodies
+            else old
+            for old in reads
+        ]
 
 
 def is_lasting(old: Read) -> bool:

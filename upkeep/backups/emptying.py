@@ -21,7 +21,7 @@ SITE_KEY_PATTERN = re.compile(
     | rate : \w+ : [\w-]+
     | :1: (known:[\w-]+ | search:[\w:]+ | ((named-|shown-)?trends|trending-tweets|popular)(:fresh)?)
     | :1: (totals | candidates:\d+:\d+)
-    | revoked | pulled
+    | revoked | pulled | unsearchable\.\d+:all
     """,
     re.VERBOSE,
 )
