@@ -1,7 +1,7 @@
 """Turns the HTML of another server's post into the text that its author typed.
 
-The time is linear in the length. `html.parser` is not used, because it takes quadratic time for
-unclosed tags. A parser that builds a tree takes quadratic time for nested ones.
+The time is linear in the length. `html.parser` is not used, because it turns `&region=` in a URL
+into `®ion=`. A parser that builds a tree takes quadratic time for nested tags.
 """
 
 import re

@@ -24,9 +24,7 @@ _USEFUL_TAGS = {
     "base": re.compile("href", re.IGNORECASE),
     "link": re.compile("oembed", re.IGNORECASE),
     "input": re.compile("password", re.IGNORECASE),
-    "meta": re.compile(
-        "title|description|image|charset|refresh|site_name|application-name", re.IGNORECASE
-    ),
+    "meta": re.compile("title|description|image|refresh|site_name|application-name", re.IGNORECASE),
 }
 # The tags within these elements do not describe the page. An SVG may have a title, too.
 _END_TAGS = {

@@ -1,18 +1,16 @@
 """Reads the title, the description and the images' URLs of an untrusted page."""
 
-import codecs
 import re
 from collections import defaultdict
 from collections.abc import Iterable
 from pathlib import Path
 from urllib.parse import urlsplit
 
-import webencodings
 from selectolax.lexbor import LexborHTMLParser
+from w3lib.encoding import html_to_unicode
 
 from media.processing.results import Page
 
-from . import charsets
 from . import data as page_data
 from .excerpts import Excerpt, take_excerpt
 from .texts import MAX_TITLE_LENGTH, choose_description, choose_title
@@ -27,7 +25,6 @@ _IMAGE_TAGS = (
     "twitter:image",
     "twitter:image:src",
 )
-_CHARSET = re.compile(r"""charset\s*=\s*["']?([\w.:-]+)""", re.IGNORECASE)
 _REFRESH = re.compile(
     r"""\s*+(\d{1,9})[\d.]*+[\s;,]++(?:url\s*+=\s*+)?(?:'([^']*)|"([^"]*)|(.*))""",
     re.IGNORECASE | re.DOTALL,
@@ -36,12 +33,11 @@ _REFRESH = re.compile(
 # only for a reason such as a session timeout.
 _MAX_REFRESH_SECONDS = 10
 
-_BYTE_ORDER_MARKS = (codecs.BOM_UTF8, codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
-
 
 def read(source: Path, charset: str, url: str) -> Page:
     """Parses an HTML page. `charset` comes from the HTTP header, and may be empty."""
-    excerpt = _parse(source.read_bytes(), charset)
+    _, html = html_to_unicode(f"text/html; charset={charset}", source.read_bytes(), url=url)
+    excerpt = take_excerpt(html)
     document = excerpt.document
     tags = _read_tags(document)
     if excerpt.is_robot_check and not tags["og:title"]:  # Anubis can pass on the real page's tags
@@ -120,24 +116,3 @@ def _find_refresh(excerpt: Excerpt, *, has_title: bool) -> str:
         if refresh and (not has_title or int(refresh[1]) <= _MAX_REFRESH_SECONDS):
             return (refresh[2] or refresh[3] or refresh[4] or "").strip()
     return ""
-
-
-def _parse(data: bytes, charset: str) -> Excerpt:
-    """Decodes and parses. The charset comes from a BOM, the header, a meta tag or detection."""
-    header_encoding = webencodings.lookup(charset)
-    excerpt = take_excerpt(webencodings.decode(data, header_encoding or webencodings.UTF8)[0])
-    if header_encoding or data.startswith(_BYTE_ORDER_MARKS):
-        return excerpt
-    encoding = _find_declared(excerpt.document) or charsets.find_undeclared(data)
-    if encoding.name == "utf-8":
-        return excerpt
-    return take_excerpt(webencodings.decode(data, encoding)[0])
-
-
-def _find_declared(document: LexborHTMLParser) -> webencodings.Encoding | None:
-    for meta in document.css('meta[charset], meta[http-equiv="content-type" i]'):
-        match = _CHARSET.search(meta.attributes.get("content") or "")
-        label = meta.attributes.get("charset") or (match[1] if match else "")
-        if encoding := charsets.look_up_declared(label):
-            return encoding
-    return None
