@@ -7,6 +7,7 @@ from django.http import HttpRequest, HttpResponseBase
 from django.utils.http import content_disposition_header
 from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiResponse, extend_schema
+from rest_framework.request import Request
 
 from archives import files, selectors
 from archives.models import Kind
@@ -15,13 +16,13 @@ from common.errors import NotFound
 from common.http.authentication import find_viewer_id
 from common.http.ranges import send_file
 from common.http.schema import errors
-from common.http.views import PlainView
+from common.http.views import APIView
 from operations.declaring import Json
 
 _ZIP_CONTENT_TYPE = "application/zip"
 
 
-class ExportView(PlainView):
+class ExportView(APIView):
     @extend_schema(
         operation_id="download_export",
         summary="Download my export",
@@ -38,7 +39,7 @@ class ExportView(PlainView):
             **errors(401, 404, 503),
         },
     )
-    def get(self, request: HttpRequest) -> HttpResponseBase:
+    def get(self, request: Request) -> HttpResponseBase:
         user_id = find_viewer_id(request) or 0
         page = selectors.list_jobs(user_id=user_id, kind=Kind.EXPORT, cursor=None, limit=1)
         return send(request, [serialize_job(job) for job in page.items])

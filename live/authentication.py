@@ -5,9 +5,6 @@ with `token.<secret>` or `ticket.<secret>`. Secrets are never put in the URL, be
 URLs.
 """
 
-from typing import cast
-
-from django.http import HttpRequest
 from rest_framework.request import Request
 
 from common.http.authentication import Session, TokenAuthentication, Viewer, read_token
@@ -18,13 +15,11 @@ _TICKET_PREFIX = "Ticket "
 
 
 class LiveAuthentication(TokenAuthentication):
-    def authenticate(  # type: ignore[override]
-        self, request: Request | HttpRequest
-    ) -> tuple[Viewer, Session] | None:
+    def authenticate(self, request: Request) -> tuple[Viewer, Session] | None:  # type: ignore[override]
         session = self._find_session(request)
         return session and (session.viewer, session)
 
-    def _find_session(self, request: Request | HttpRequest) -> Session | None:
+    def _find_session(self, request: Request) -> Session | None:
         for protocol in request.META.get("HTTP_SEC_WEBSOCKET_PROTOCOL", "").split(","):
             kind, _, secret = protocol.strip().partition(".")
             if kind == "token":
@@ -34,5 +29,5 @@ class LiveAuthentication(TokenAuthentication):
         header = request.META.get("HTTP_AUTHORIZATION", "")
         if header.startswith(_TICKET_PREFIX):
             return tickets.redeem(header.removeprefix(_TICKET_PREFIX))
-        raw_token = self.get_raw_token(self.get_header(cast(Request, request)) or b"")
+        raw_token = self.get_raw_token(self.get_header(request) or b"")
         return None if raw_token is None else read_token(raw_token)

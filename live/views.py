@@ -43,7 +43,7 @@ class ConnectionView(APIView):
     def connect(
         self, request: Request, topics: Collection[str], watched_ids: Collection[int] = ()
     ) -> Subscriber:
-        check_streaming(request._request)
+        check_streaming(request)
         _check_origin(request)
         subscriber = Subscriber(cast(Session, request.auth), topics, watched_ids)
         admit(subscriber)

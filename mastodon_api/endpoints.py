@@ -20,7 +20,6 @@ from django.http import HttpRequest, HttpResponse
 from common import errors
 from common.http import multipart
 from common.http.exceptions import AUTH_CHALLENGE, RETRY_AFTER_SECONDS, STATUS
-from common.http.headers import add_trusted_headers
 from common.http.json import JSON
 from common.http.throttling import client_address
 from grpc_services.people import acting, collect_verdicts
@@ -141,9 +140,9 @@ def make_view(endpoints: Mapping[str, Endpoint]) -> Callable[..., HttpResponse]:
             except (errors.ServiceError, *errors.OUTAGES) as error:
                 response = error_response(error)
         if verdicts:
-            add_trusted_headers(
-                response, min(verdicts, key=lambda verdict: verdict.remaining).headers()
-            )
+            strictest = min(verdicts, key=lambda verdict: verdict.remaining)
+            for name, value in strictest.headers().items():
+                response.setdefault(name, value)
         return response
 
     has_files = any(endpoint.takes_files for endpoint in endpoints.values())

@@ -10,7 +10,6 @@ from functools import lru_cache
 import orjson
 from django.http import HttpResponse, HttpResponseBase
 
-from common.http.headers import add_trusted_headers
 from common.times import format_time, from_ms
 
 # The consent page, /oauth/authorize, is left out: other sites must never read it.
@@ -40,12 +39,9 @@ def apply(response: HttpResponseBase) -> None:
     headers["Access-Control-Expose-Headers"] = _EXPOSED_HEADERS
     if limit := headers.get("RateLimit-Limit"):
         full_at = math.ceil(time.time()) + int(headers["RateLimit-Reset"])
-        rate = {
-            "X-RateLimit-Limit": limit,
-            "X-RateLimit-Remaining": headers["RateLimit-Remaining"],
-            "X-RateLimit-Reset": _format_timestamp(full_at),
-        }
-        add_trusted_headers(response, rate)
+        headers["X-RateLimit-Limit"] = limit
+        headers["X-RateLimit-Remaining"] = headers["RateLimit-Remaining"]
+        headers["X-RateLimit-Reset"] = _format_timestamp(full_at)
     if isinstance(response, HttpResponse) and response.content.startswith(_OWN_ERROR_PREFIX):
         response.content = orjson.dumps(
             {"error": orjson.loads(response.content)["error"]["message"]}

@@ -6,9 +6,10 @@ from pathlib import PurePosixPath
 from django.http import HttpRequest, HttpResponseBase
 from drf_spectacular.utils import extend_schema
 from rest_framework.permissions import AllowAny
+from rest_framework.request import Request
 
 from common.http.ranges import send_file
-from common.http.views import PlainView
+from common.http.views import APIView
 from common.storage.stored_files import RangeStream
 from media import selectors
 from media.models import Media
@@ -24,13 +25,13 @@ _HEADERS = {
 }
 
 
-class FileView(PlainView):
+class FileView(APIView):
     authentication_classes = ()
     permission_classes = (AllowAny,)  # `permissions.load_file` decides
     throttle_classes = ()  # a page loads dozens of files; the limit per IP address still applies
 
     @extend_schema(exclude=True)
-    def get(self, request: HttpRequest, file_name: str) -> HttpResponseBase:
+    def get(self, request: Request, file_name: str) -> HttpResponseBase:
         return send(request, *selectors.get_file(file_name))
 
 

@@ -11,7 +11,6 @@ from functools import lru_cache
 from typing import NamedTuple, cast
 
 from django.conf import settings
-from django.http import HttpRequest
 from rest_framework.request import Request
 from rest_framework_simplejwt.authentication import JWTStatelessUserAuthentication
 from rest_framework_simplejwt.exceptions import InvalidToken
@@ -57,10 +56,8 @@ class TokenAuthentication(JWTStatelessUserAuthentication):
     def __init__(self) -> None:
         """Skips the base class's look-up of the user model, since a `Viewer` is not a model."""
 
-    def authenticate(  # type: ignore[override]
-        self, request: Request | HttpRequest
-    ) -> tuple[Viewer, Session] | None:
-        header = self.get_header(cast(Request, request))
+    def authenticate(self, request: Request) -> tuple[Viewer, Session] | None:  # type: ignore[override]
+        header = self.get_header(request)
         raw_token = None if header is None else self.get_raw_token(header)
         if raw_token is None:
             return None
@@ -102,5 +99,5 @@ def _verify(raw_token: bytes) -> Session:
     return Session(viewer, epoch, family, token["exp"])
 
 
-def find_viewer_id(request: Request | HttpRequest) -> int | None:
+def find_viewer_id(request: Request) -> int | None:
     return cast(Viewer, request.user).id if request.user.is_authenticated else None

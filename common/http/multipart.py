@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext, suppress
 from io import BytesIO
 from threading import Lock
-from typing import Any
+from typing import IO, Any
 
 from django.conf import settings
 from django.core.exceptions import SuspiciousOperation, TooManyFilesSent
@@ -21,6 +21,7 @@ from django.utils.datastructures import MultiValueDict
 from django.utils.translation import gettext as _
 from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import extend_schema_field
+from rest_framework.parsers import BaseParser, DataAndFiles
 
 from common.errors import Invalid, Malformed, ServiceError, TooMany, Unauthenticated
 from common.http import transfers
@@ -58,9 +59,7 @@ def find_max_bytes(path: str) -> int:
 
 
 def is_large(headers: Mapping[str, Any]) -> bool:
-    """Returns whether `receive_multipart` must read the body. Small bodies are read before the
-    view.
-    """
+    """Returns whether the view must read the body. Small bodies are read before the view."""
     return (
         IS_UPLOAD in headers and int(headers.get("CONTENT_LENGTH") or 0) > settings.MAX_BODY_BYTES
     )
@@ -89,27 +88,52 @@ class FileField(TextField):
         return data
 
 
+class UploadParser(BaseParser):
+    """Parses an upload to the API. The view reads `request.data` inside `admit_upload`."""
+
+    media_type = MULTIPART
+
+    def parse(
+        self,
+        stream: IO[Any],
+        media_type: str | None = None,
+        parser_context: Mapping[str, Any] | None = None,
+    ) -> DataAndFiles[QueryDict, MultiValueDict[str, Any]]:
+        assert parser_context is not None
+        return DataAndFiles(*_parse(parser_context["request"], stream))
+
+
 @contextmanager
-def receive_multipart(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
-    """Fills `request.POST` and `request.FILES`. Raises `common.errors`.
+def admit_upload(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
+    """Checks the limits that apply before the body is read. Raises `common.errors`.
 
     The request holds an upload slot until the `with` block ends, because decoding the file also
-    occupies the thread. A small form without a file does not need a slot.
+    occupies the thread.
+    """
+    size, max_bytes = _declared_length(request), find_max_bytes(request.path_info)
+    if size > max_bytes:
+        raise _too_large(max_bytes)
+    with _upload_slot(sender_id) as sender, _reserve_archive_space(size, sender):
+        yield
+
+
+@contextmanager
+def receive_multipart(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
+    """Admits an upload to a view outside DRF, and fills `request.POST` and `request.FILES`.
+
+    A small form without a file does not need an upload slot. Raises `common.errors`.
     """
     is_unread = is_large(request.META)
     request.META.pop(IS_UPLOAD, None)  # an error page runs the HTML middleware again
     # Empty form data keeps an error page from reading a refused body.
     _set_form_data(request, QueryDict(), MultiValueDict())
     if not is_unread:
-        _parse(request)
+        _set_form_data(request, *_parse(request, request))
         with _upload_slot(sender_id) if request.FILES else nullcontext():
             yield
         return
-    size, max_bytes = _declared_length(request), find_max_bytes(request.path_info)
-    if size > max_bytes:
-        raise _too_large(max_bytes)
-    with _upload_slot(sender_id) as sender, _reserve_archive_space(size, sender):
-        _parse(request)
+    with admit_upload(request, sender_id):
+        _set_form_data(request, *_parse(request, request))
         yield
 
 
@@ -121,7 +145,7 @@ def read_leading_fields(request: HttpRequest) -> QueryDict:
     """
     if "HTTP_EXPECT" in request.META:  # not a browser; this client sends no body until asked
         return QueryDict()
-    head, body = b"", _CheckedBody(request)
+    head, body = b"", _CheckedBody(request, request)
     with transfers.reading_refused() as may_wait, suppress(ServiceError):
         while may_wait and (room := settings.MAX_BODY_BYTES - len(head)):
             if not (chunk := body.read(room)):
@@ -188,11 +212,13 @@ def _declared_length(request: HttpRequest) -> int:
     return 0 if LENGTH_IS_UNKNOWN in request.META else int(request.META.get("CONTENT_LENGTH") or 0)
 
 
-def _parse(request: HttpRequest) -> None:
-    body: Any = _CheckedBody(request)
+def _parse(
+    request: HttpRequest, stream: IO[bytes] | HttpRequest
+) -> tuple[QueryDict, MultiValueDict[str, Any]]:
+    body: Any = _CheckedBody(request, stream)
     parser = MultiPartParser(request.META, body, [_UnnamedFileHandler()], "utf-8")
     try:
-        _set_form_data(request, *parser.parse())
+        return parser.parse()
     except OSError as error:
         raise uploads.report_failure(error) from error
     except TooManyFilesSent:
@@ -222,20 +248,21 @@ class _CheckedBody:
     Without this, Django's parser would accept a truncated body as a form without its last file.
     """
 
-    def __init__(self, request: HttpRequest) -> None:
-        self._request = request
+    def __init__(self, request: HttpRequest, stream: IO[bytes] | HttpRequest) -> None:
+        self._path = request.path_info
+        self._stream = stream
         self._declared_bytes = _declared_length(request)
         self._received_bytes = 0
         self._grace_ends = time.monotonic() + limits.UPLOAD_GRACE_SECONDS
 
     def read(self, size: int) -> bytes:
         try:
-            chunk = self._request.read(size)
+            chunk = self._stream.read(size)
         except UnreadablePostError:
             raise Malformed(_("the upload was interrupted: try again")) from None
         self._received_bytes += len(chunk)
         if self._received_bytes > max(self._declared_bytes, MAX_BYTES):
-            if find_max_bytes(self._request.path_info) > MAX_BYTES:
+            if find_max_bytes(self._path) > MAX_BYTES:
                 raise _too_large(MAX_BYTES, lacks_length=True)
             raise _too_large(MAX_BYTES)
         if not chunk and self._received_bytes < self._declared_bytes:

@@ -4,14 +4,11 @@ import re
 from functools import cache
 from typing import Any
 
-from django.http import HttpRequest
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 from rest_framework.fields import empty
-from rest_framework.request import Request
 
-from common.http.json import JSON, StrictJSONParser, read_json
 from common.ids import parse_id
 from common.languages import current_language
 from common.limits.passwords import MAX_UNNORMALIZED_LENGTH
@@ -177,34 +174,14 @@ class OptionField(serializers.ChoiceField):
         return data
 
 
-def read_body(
-    serializer_class: type[StrictSerializer], request: Request | HttpRequest
-) -> dict[str, Any]:
-    """Returns the validated fields of the request's body. Raises DRF's `ValidationError`."""
-    return validate(
-        serializer_class,
-        _parse_plain_request(request) if isinstance(request, HttpRequest) else request.data,
-    )
-
-
 def validate(serializer_class: type[StrictSerializer], data: Any) -> dict[str, Any]:
+    """Returns the validated fields. Raises DRF's `ValidationError`."""
     language = current_language()
     serializer, names = _get_minimal_serializer(serializer_class, language)
     if not isinstance(data, dict) or not names.issuperset(data):
         serializer = _get_serializer(serializer_class, language)
     fields: dict[str, Any] = serializer.run_validation(data)
     return fields
-
-
-def _parse_plain_request(request: HttpRequest) -> Any:
-    """Parses the body of a `PlainView`'s request, as DRF's `request.data` does.
-
-    Most clients send a body as plain `application/json`, which is parsed directly. Creating DRF's
-    request to choose a parser takes four times as long as parsing and validating.
-    """
-    if request.META.get("CONTENT_TYPE") == JSON and request.body:
-        return read_json(request.body)
-    return Request(request, parsers=[StrictJSONParser()]).data
 
 
 @cache

@@ -71,8 +71,8 @@ def test_a_search_for_its_method_and_path_finds_each_operation() -> None:
 
     missing = {route for route in routes if f'"{route}"' not in source}
 
-    plain_views = {"GET /health", "GET /ready", "GET /live/events", "GET /users/me/export"}
-    assert missing == plain_views
+    other_views = {"GET /health", "GET /ready", "GET /live/events", "GET /users/me/export"}
+    assert missing == other_views
 
 
 def need_for_a_token(security: list[dict[str, list[str]]]) -> str:

@@ -7,7 +7,6 @@ from typing import Any
 from django.conf import settings
 from django.http import HttpRequest, HttpResponseBase
 
-from common.http.headers import add_trusted_headers
 from twitter_project.server.routes import Decorator, View
 
 API_HEADERS = {
@@ -61,8 +60,9 @@ def add_headers(request: HttpRequest, response: HttpResponseBase) -> None:
     match = request.resolver_match
     extra_headers = getattr(match.func, "route_headers", None) if match else None
     headers = {**API_HEADERS, **extra_headers} if extra_headers else API_HEADERS
-    add_trusted_headers(response, headers)
+    for name, value in headers.items():
+        response.setdefault(name, value)
     if settings.MEMBERS_ONLY:
-        add_trusted_headers(response, {"X-Robots-Tag": "noindex"})
+        response.setdefault("X-Robots-Tag", "noindex")
     if request.is_secure():  # over plain HTTP browsers ignore it and log an error
         response.setdefault("Cross-Origin-Opener-Policy", "same-origin")

@@ -1,7 +1,7 @@
 """The only global middleware. Its steps are implemented in neighbouring modules.
 
 It is a single layer, because Django wraps every layer in an exception handler, which costs time.
-See docs/decisions/README.md#api-views-use-the-plain-django-request.
+See docs/decisions/README.md#api-views-are-ordinary-drf-views.
 """
 
 from typing import Any, cast
