@@ -7,6 +7,7 @@ from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
 from common.http.pagination import BoundedQuery, NumberField, PageQuery, previous_field
+from common.http.query_flags import QueryFlagField
 from common.http.serializers import (
     FlagField,
     IdField,
@@ -50,18 +51,14 @@ class KindsField(serializers.CharField):
 
 
 class GroupedQuery(serializers.Serializer[Any]):
-    grouped = OptionField(
-        ["true", "false"],
-        default="false",
-        help_text="joins the likes of a tweet, its reposts, and the new followers",
+    grouped = QueryFlagField(
+        default=False, help_text="joins the likes of a tweet, its reposts, and the new followers"
     )
 
 
 class MessagesQuery(serializers.Serializer[Any]):
-    messages = OptionField(
-        ["true", "false"],
-        default="true",
-        help_text="`false` leaves out the notifications of direct messages",
+    messages = QueryFlagField(
+        default=True, help_text="`false` leaves out the notifications of direct messages"
     )
 
 
@@ -73,24 +70,22 @@ class ListQuery(GroupedQuery, MessagesQuery, BoundedQuery):
         error_messages={"invalid": gettext_lazy("is not an id")},
         help_text="only those by this user",
     )
-    held = OptionField(
-        ["true", "false"],
-        default="false",
-        help_text="`true` lists those that your policy holds instead, without groups",
+    held = QueryFlagField(
+        default=False, help_text="`true` lists those that your policy holds instead, without groups"
     )
 
 
 class AppListQuery(GroupedQuery, BoundedQuery):
     kinds = KindsField()
     actor_id = IdField(required=False)
-    with_held = OptionField(["true", "false"], default="false")
+    with_held = QueryFlagField(default=False)
 
 
 class UnreadQuery(GroupedQuery):
     kinds = KindsField()
     limit = NumberField(min_value=1, max_value=1000)
     actor_id = IdField(required=False)
-    with_held = OptionField(["true", "false"], default="false")
+    with_held = QueryFlagField(default=False)
 
 
 class NotificationQuery(serializers.Serializer[Any]):

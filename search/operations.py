@@ -41,7 +41,7 @@ def search(
     offset: int = 0,
     cursor: str | None = None,
     sort: str = "top",
-    partial: str = "false",
+    partial: bool = False,
     time_zone: str | None = None,
 ) -> bytes:
     """Tweets that contain all the words, best first.
@@ -62,7 +62,7 @@ def search(
         cursor=cursor,
         viewer_id=caller.viewer_id,
         newest=sort == "newest",
-        partial=partial == "true",
+        partial=partial,
         zone=ZoneInfo(time_zone) if time_zone else UTC,
     )
     metadata: Json = {
@@ -72,7 +72,7 @@ def search(
         "offset": offset,
         "next": page.next,
     }
-    if partial == "true":
+    if partial:
         metadata["partial"] = page.is_partial
     if page.has_muted_hits:
         metadata["has_muted_hits"] = True

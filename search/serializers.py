@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from rest_framework import serializers
 
 from common.http.pagination import LimitField, NumberField
+from common.http.query_flags import QueryFlagField
 from common.http.serializers import TextField
 from hydration.shapes import FACTS, TWEET, TweetSerializer
 from search.cursor import MAX_LENGTH
@@ -43,9 +44,9 @@ class SearchQuery(serializers.Serializer[Any]):
         max_length=MAX_LENGTH,
         help_text="`next` of the previous page, for the same q and sort; empty for the first page",
     )
-    partial = serializers.ChoiceField(  # type: ignore[assignment]  # DRF keeps fields apart
-        ["true", "false"],
-        default="false",
+    partial = QueryFlagField(  # type: ignore[assignment]  # DRF keeps fields apart
+        default=False,
+        error_messages=serializers.ChoiceField.default_error_messages,
         help_text="if no tweet has all words, find tweets that have some of them",
     )
     time_zone = TextField(

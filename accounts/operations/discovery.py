@@ -55,7 +55,7 @@ def dismiss_suggestion(caller: SignedIn, user_id: str) -> None:
     response_example={"users": [user_with_relation(following=True)]},
 )
 def search_people(
-    caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT, following: str = "false"
+    caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT, following: bool = False
 ) -> Json:
     """Find users by their names.
 
@@ -63,7 +63,7 @@ def search_people(
     come after exact matches. Known people on other servers are found by the start of their handle.
     """
     people = selectors.find_people(
-        q, viewer_id=caller.viewer_id, limit=limit, only_followed=following == "true"
+        q, viewer_id=caller.viewer_id, limit=limit, only_followed=following
     )
     return {"users": list(map(serialize_person, people))}
 

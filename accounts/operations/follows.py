@@ -119,13 +119,13 @@ def list_followers(
     caller: SignedIn,
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
-    with_suspended: str = "false",
+    with_suspended: bool = False,
 ) -> Json:
     """List my followers.
 
     The newest follow comes first. Each follow includes its user.
     """
-    return _list_own_follows("follower_id", caller, cursor, limit, with_suspended == "true")
+    return _list_own_follows("follower_id", caller, cursor, limit, with_suspended)
 
 
 @operation(
@@ -141,13 +141,13 @@ def list_following(
     caller: SignedIn,
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
-    with_suspended: str = "false",
+    with_suspended: bool = False,
 ) -> Json:
     """List the users I follow.
 
     The newest follow comes first. Each follow includes its user.
     """
-    return _list_own_follows("following_id", caller, cursor, limit, with_suspended == "true")
+    return _list_own_follows("following_id", caller, cursor, limit, with_suspended)
 
 
 def _list_own_follows(

@@ -119,7 +119,7 @@ def list_members(
     among: str | None = None,
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
-    with_suspended: str = "false",
+    with_suspended: bool = False,
 ) -> Json:
     """The people on a list.
 
@@ -131,7 +131,7 @@ def list_members(
         among=None if among is None else [parse_id(id) or 0 for id in among.split(",")],
         cursor=read_cursor(cursor),
         limit=limit,
-        with_suspended=with_suspended == "true",
+        with_suspended=with_suspended,
     )
     return serialize_people(page)
 

@@ -114,7 +114,7 @@ def list_blocks(
     caller: SignedIn,
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
-    with_suspended: str = "false",
+    with_suspended: bool = False,
 ) -> Json:
     """List the users I block.
 
@@ -130,7 +130,7 @@ def list_mutes(
     caller: SignedIn,
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
-    with_suspended: str = "false",
+    with_suspended: bool = False,
 ) -> Json:
     """List the users I mute.
 
@@ -148,7 +148,7 @@ def list_follow_requests(
     caller: SignedIn,
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
-    with_suspended: str = "false",
+    with_suspended: bool = False,
 ) -> Json:
     """List the users who ask to follow me.
 
@@ -162,11 +162,9 @@ def _list_people(
     caller: SignedIn,
     cursor: str | None,
     limit: int,
-    with_suspended: str,
+    with_suspended: bool,
 ) -> Json:
     before_id = read_cursor(cursor)
     return serialize_people(
-        find(
-            caller.viewer_id, cursor=before_id, limit=limit, with_suspended=with_suspended == "true"
-        )
+        find(caller.viewer_id, cursor=before_id, limit=limit, with_suspended=with_suspended)
     )

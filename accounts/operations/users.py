@@ -83,14 +83,12 @@ def delete_account(caller: SignedIn, password: str | None = None) -> None:
     returns=responses.UserResponse,
     response_example={"user": PERSON},
 )
-def get_user(caller: OptionalAuth, name: str, with_suspended: str = "false") -> Json:
+def get_user(caller: OptionalAuth, name: str, with_suspended: bool = False) -> Json:
     """Get a user.
 
     `name` is an id or a username. Case does not matter.
     """
-    person = selectors.get_profile(
-        name, viewer_id=caller.viewer_id, with_suspended=with_suspended == "true"
-    )
+    person = selectors.get_profile(name, viewer_id=caller.viewer_id, with_suspended=with_suspended)
     return {"user": serialize_person(person)}
 
 

@@ -5,9 +5,9 @@ from typing import Any
 from rest_framework import serializers
 
 from common.http.pagination import LimitField
+from common.http.query_flags import QueryFlagField
 from common.http.serializers import (
     IdField,
-    OptionField,
     StrictSerializer,
     TextField,
 )
@@ -24,9 +24,7 @@ class SuggestionsQuery(serializers.Serializer[Any]):
 class PeopleQuery(serializers.Serializer[Any]):
     q = TextField(max_length=50, help_text="beginnings of words of a username or display name")
     limit = LimitField()
-    following = OptionField(
-        ["true", "false"], default="false", help_text="`true` finds only users whom you follow"
-    )
+    following = QueryFlagField(default=False, help_text="`true` finds only users whom you follow")
 
 
 class FoundUsersAnswer(serializers.Serializer[Any]):

@@ -7,6 +7,7 @@ from rest_framework import serializers
 from common.fediverse.handles import HANDLE_PATTERN
 from common.http.lookups import CommaListField, IdsField
 from common.http.pagination import PageQuery
+from common.http.query_flags import QueryFlagField
 from common.http.serializers import (
     FlagField,
     IdField,
@@ -99,9 +100,8 @@ class ProfileBody(StrictSerializer):
 
 
 class SuspendedQuery(serializers.Serializer[Any]):
-    with_suspended = OptionField(
-        ["true", "false"],
-        default="false",
+    with_suspended = QueryFlagField(
+        default=False,
         help_text="`true` includes suspended accounts, with empty profiles; it needs a token",
     )
 

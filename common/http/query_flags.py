@@ -1,9 +1,24 @@
-"""The values of a yes-or-no query parameter.
+"""The yes-or-no parameters of queries. Bodies use `common.http.serializers.FlagField`."""
 
-A gateway passes them to an operation as text, exactly as a client of the API sends them in a URL.
-"""
+from typing import Any
 
-from typing import Final
+from django.utils.translation import gettext_lazy
+from rest_framework import serializers
 
-QUERY_TRUE: Final = "true"
-QUERY_FALSE: Final = "false"
+
+class QueryFlagField(serializers.BooleanField):
+    """Accepts `true` or `false` from a URL, and a `bool` from a gateway.
+
+    DRF's field also accepts words such as `yes` and `1`.
+    """
+
+    default_error_messages = {  # noqa: RUF012 DRF's convention
+        "invalid_choice": gettext_lazy("must be one of {options}")
+    }
+
+    def to_internal_value(self, data: Any) -> bool:
+        if isinstance(data, bool):
+            return data
+        if data not in ("true", "false"):
+            self.fail("invalid_choice", input=data, options="true, false")
+        return bool(data == "true")

@@ -5,7 +5,6 @@ from typing import Literal, TypedDict
 from accounts import operations as accounts
 from common.errors import NotFound
 from common.http.pagination import MAX_LIMIT
-from common.http.query_flags import QUERY_TRUE
 from grpc_services.domain.constants import MAX_LISTS
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
@@ -83,7 +82,7 @@ def add_members(call: Call, id: str) -> None:
 @endpoint("DELETE /api/v1/lists/<id:id>/accounts", scope="write:lists")
 def remove_members(call: Call, id: str) -> None:
     member_ids = ",".join(map(require_account_id, call.params.ids("account_ids"))) or "1"
-    for user in accounts.list_members(id, member_ids, limit=MAX_LIMIT, with_suspended=QUERY_TRUE)[
+    for user in accounts.list_members(id, member_ids, limit=MAX_LIMIT, with_suspended=True)[
         "users"
     ]:
         accounts.remove_member(id, user["id"])

@@ -2,12 +2,11 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import Any, Literal, TypedDict
+from typing import Any, TypedDict
 
 import orjson
 
 from common.errors import no_such
-from common.http.query_flags import QUERY_FALSE, QUERY_TRUE
 from common.ids import parse_id
 from grpc_services.domain.constants import MASTODON_TYPES
 from hydration.shapes import Json
@@ -34,7 +33,6 @@ from mastodon_api.presentation import Viewer, fill_templates, get_accounts, seri
 from notifications import operations as notifications
 from operations import json_types
 
-_Flag = Literal["true", "false"]
 _COUNT_LIMITS = PageSizes(100, 1000)
 
 
@@ -45,7 +43,7 @@ class Count(TypedDict):
 @endpoint("GET /api/v1/notifications", scope="read:notifications")
 def list_single(call: Call) -> list[Notification]:
     read = partial(notifications.list_for_app.with_raw_items, "notifications")
-    items, site, viewer_id = _read_items(call, QUERY_FALSE, read), call.site, call.viewer_id
+    items, site, viewer_id = _read_items(call, read, grouped=False), call.site, call.viewer_id
     templates = [find_notification_template(item, site, viewer_id) for item in items]
     return fill_templates(templates, site) or serialize_notifications(
         call, list(map(orjson.loads, items))
@@ -70,28 +68,27 @@ def clear(call: Call) -> None:
 
 @endpoint("GET /api/v1/notifications/unread_count", scope="read:notifications")
 def count_single(call: Call) -> Count:
-    return _count(call, QUERY_FALSE)
+    return _count(call, grouped=False)
 
 
 @endpoint("GET /api/v2/notifications/unread_count", scope="read:notifications")
 def count_groups(call: Call) -> Count:
-    return _count(call, _read_grouped(call))
+    return _count(call, grouped=_read_grouped(call))
 
 
 @endpoint("GET /api/v2/notifications", scope="read:notifications")
 def list_groups(call: Call) -> GroupedNotifications:
     grouped = _read_grouped(call)
-    items = _read_items(call, grouped, notifications.list_for_app)
-    return _serialize_groups(call, items, is_grouped=grouped == QUERY_TRUE)
+    items = _read_items(call, notifications.list_for_app, grouped=grouped)
+    return _serialize_groups(call, items, is_grouped=grouped)
 
 
 @endpoint("GET /api/v2/notifications/<str:key>", scope="read:notifications")
 def get_group(call: Call, key: str) -> GroupedNotifications:
     newest = _get_newest(call, key)
     cursor = str(int(newest["id"]) + 1)
-    items = notifications.list_notifications(newest["kind"], QUERY_TRUE, cursor, limit=1)[
-        "notifications"
-    ]
+    page = notifications.list_notifications(newest["kind"], grouped=True, cursor=cursor, limit=1)
+    items = page["notifications"]
     is_grouped = not key.startswith("ungrouped-") and bool(items)
     return _serialize_groups(call, items if is_grouped else [newest], is_grouped=is_grouped)
 
@@ -109,9 +106,7 @@ def list_actors(call: Call, key: str) -> list[Account]:
 
 @endpoint("POST /api/v2/notifications/<str:key>/dismiss", scope="write:notifications")
 def dismiss_group(call: Call, key: str) -> None:
-    notifications.delete(
-        _get_newest(call, key)["id"], QUERY_FALSE if key.startswith("ungrouped-") else QUERY_TRUE
-    )
+    notifications.delete(_get_newest(call, key)["id"], grouped=not key.startswith("ungrouped-"))
 
 
 def serialize_notifications(
@@ -139,20 +134,19 @@ def _read_kinds(call: Call) -> str:
     return ",".join(kind for kind, type in MASTODON_TYPES.items() if type in types)
 
 
-def _read_grouped(call: Call) -> _Flag:
+def _read_grouped(call: Call) -> bool:
     """Returns whether to group. A request to group any groupable type groups all of them."""
     types = call.params.texts("grouped_types")
     is_grouped = not types or not GROUPED_KINDS.keys().isdisjoint(types)
-    return QUERY_TRUE if is_grouped and not call.params.text("account_id") else QUERY_FALSE
+    return is_grouped and not call.params.text("account_id")
 
 
-def _read_with_held(call: Call) -> _Flag:
+def _read_with_held(call: Call) -> bool:
     """Returns whether to include held notifications. Apps open a request by `account_id` alone."""
-    is_included = call.params.flag("include_filtered") or call.params.id("account_id")
-    return QUERY_TRUE if is_included else QUERY_FALSE
+    return bool(call.params.flag("include_filtered") or call.params.id("account_id"))
 
 
-def _read_items(call: Call, grouped: _Flag, read: Callable[..., Mapping[str, Any]]) -> list[Any]:
+def _read_items(call: Call, read: Callable[..., Mapping[str, Any]], *, grouped: bool) -> list[Any]:
     kinds, actor_id = _read_kinds(call), call.params.id("account_id")
     if not kinds or actor_id == "0":
         return []
@@ -161,7 +155,7 @@ def _read_items(call: Call, grouped: _Flag, read: Callable[..., Mapping[str, Any
     return list(page["notifications"])
 
 
-def _count(call: Call, grouped: _Flag) -> Count:
+def _count(call: Call, *, grouped: bool) -> Count:
     kinds, limit = _read_kinds(call), read_limit(call, _COUNT_LIMITS)
     actor_id = call.params.id("account_id")
     if not kinds or actor_id == "0":

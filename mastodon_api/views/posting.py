@@ -8,7 +8,6 @@ from typing import Any, cast
 from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, no_such
 from common.fediverse.handles import drop_own_host, find_mentioned_names
-from common.http.query_flags import QUERY_TRUE
 from common.text.mentions import find_at_words
 from grpc_services.domain.constants import (
     FOLLOWERS,
@@ -138,7 +137,7 @@ def delete(call: Call, id: str) -> Status:
     if "entry_id" in tweet:
         tweets.undo_repost(tweet["id"])
     else:
-        tweets.delete(id, delete_media=QUERY_TRUE if call.params.flag("delete_media") else None)
+        tweets.delete(id, delete_media=bool(call.params.flag("delete_media")))
     status["text"] = _text_for_redraft(tweet)
     return status
 

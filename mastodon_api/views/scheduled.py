@@ -9,7 +9,6 @@ from datetime import UTC, datetime
 from typing import TypedDict
 
 from common.errors import Invalid, no_such
-from common.http.query_flags import QUERY_TRUE
 from common.times import format_time
 from grpc_services.domain.constants import narrowest
 from hydration.shapes import Json
@@ -59,7 +58,7 @@ class ScheduledStatus(TypedDict):
 @endpoint("GET /api/v1/scheduled_statuses", scope="read:statuses")
 def list_scheduled(call: Call) -> list[ScheduledStatus]:
     """Returns the scheduled statuses, soonest first."""
-    drafts = read_older_page(call, tweets.list_scheduled, STATUS_PAGE_SIZES, simple=QUERY_TRUE)[
+    drafts = read_older_page(call, tweets.list_scheduled, STATUS_PAGE_SIZES, simple=True)[
         "scheduled"
     ]
     return [serialize_scheduled(draft, call.site) for draft in drafts]

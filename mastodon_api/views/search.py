@@ -10,7 +10,6 @@ from accounts import operations as accounts
 from common.errors import NotFound, Unavailable
 from common.fediverse.handles import is_handle, is_own_host
 from common.http.pagination import MAX_LIMIT
-from common.http.query_flags import QUERY_FALSE, QUERY_TRUE
 from common.ids import possible_tweet_ids
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from common.tokens import scopes
@@ -97,15 +96,11 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
     if not 0 < len(words) <= _MAX_NAME_LENGTH:
         return []
 
-    following = QUERY_TRUE if call.params.flag("following") else QUERY_FALSE
+    following = bool(call.params.flag("following"))
     users = []
     if call.viewer_id:
         users = accounts.search_people(words, min(window.stop, MAX_LIMIT), following)["users"]
-    if (
-        name
-        and following == QUERY_FALSE
-        and name.lower() not in (user["username"].lower() for user in users)
-    ):
+    if name and not following and name.lower() not in (user["username"].lower() for user in users):
         with suppress(NotFound):  # apps find a blocked user this way, to unblock them
             named_user = accounts.get_user(name)["user"]
             users = [named_user, *(user for user in users if user["id"] != named_user["id"])]
@@ -119,7 +114,7 @@ def _find_remote(call: Call, query: str) -> tuple[list[User], list[Tweet]]:
     Without `resolve`, the query may be the start of a handle. With it, an app may open the first
     result, which must not be a person on a longer host.
     """
-    only_followed = call.params.flag("following")
+    only_followed = bool(call.params.flag("following"))
     with suppress(NotFound):
         user = accounts.get_user(query)["user"]
         if call.viewer_id:
@@ -130,8 +125,7 @@ def _find_remote(call: Call, query: str) -> tuple[list[User], list[Tweet]]:
     if only_followed or not call.params.flag("resolve"):
         if not is_handle(query) or len(query) > _MAX_NAME_LENGTH:
             return [], []
-        following = QUERY_TRUE if only_followed else QUERY_FALSE
-        return accounts.search_people(query, MAX_LIMIT, following)["users"], []
+        return accounts.search_people(query, MAX_LIMIT, following=only_followed)["users"], []
     user_id, tweet_id, is_pending = federation.find_remote(query)
     if is_pending:
         raise Unavailable("this site is still asking that server: search again in a moment")

@@ -4,7 +4,6 @@ import orjson
 from django.conf import settings
 
 from common.errors import NotFound
-from common.http.query_flags import QUERY_TRUE
 from federation import operations as federation
 from feed import operations as feed
 from grpc_services.domain.constants import MENTIONED
@@ -30,9 +29,7 @@ def list_timeline(call: Call, id: str) -> list[Status]:
 def public(call: Call) -> list[Status]:
     if call.params.flag("remote"):
         return []
-    return read_statuses(
-        call, tweets.list_public, only=_read_media_filter(call), threads=QUERY_TRUE
-    )
+    return read_statuses(call, tweets.list_public, only=_read_media_filter(call), threads=True)
 
 
 @endpoint("GET /api/v1/timelines/tag/<str:name>", scope="read:statuses")

@@ -7,7 +7,7 @@ code calls this form an "app id", which is unrelated to the id of an OAuth app: 
 
 from collections.abc import Sequence
 from functools import partial
-from typing import Literal, Unpack
+from typing import Unpack
 
 from common.errors import no_such
 from common.http.filtered_pages import Bounds, FindRows, LowerBoundsQuery
@@ -34,14 +34,14 @@ from operations.declaring import SignedIn, operation
 def list_for_app(
     caller: SignedIn,
     kinds: str,
-    grouped: Literal["true", "false"] = "false",
+    grouped: bool = False,
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
     actor_id: str | None = None,
-    with_held: Literal["true", "false"] = "false",
+    with_held: bool = False,
     **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
-    read = lists.list_with_held if with_held == "true" else lists.list_items
+    read = lists.list_with_held if with_held else lists.list_items
     find = partial(read, caller.viewer_id, _select(kinds, grouped, actor_id))
     return _serialize_app_page(
         caller.viewer_id, find, Bounds.read(cursor=cursor, **lower), limit, with_brief_actors=True
@@ -89,13 +89,13 @@ def count_unread_of_kinds(
     caller: SignedIn,
     kinds: str,
     limit: int,
-    grouped: str = "false",
+    grouped: bool = False,
     actor_id: str | None = None,
-    with_held: Literal["true", "false"] = "false",
+    with_held: bool = False,
 ) -> Json:
     """Counts the unread notifications among the newest `limit` of these kinds."""
     read_up_to = selectors.get_read_positions(caller.viewer_id).read_up_to
-    read = lists.list_with_held if with_held == "true" else lists.list_items
+    read = lists.list_with_held if with_held else lists.list_items
     items = read(caller.viewer_id, _select(kinds, grouped, actor_id), None, limit)
     return {"unread": sum(item.id > read_up_to and not item.marked_read for item in items)}
 
@@ -119,13 +119,13 @@ def clear(caller: SignedIn) -> None:
     services.clear(user_id=caller.viewer_id)
 
 
-def _select(kinds: str, grouped: str, actor_id: str | None = None) -> lists.Selection:
+def _select(kinds: str, grouped: bool, actor_id: str | None = None) -> lists.Selection:
     """Builds a selection for apps, which treat every direct message as a mention."""
     selected_kinds = read_kinds(kinds)
     return lists.Selection(
         kinds=selected_kinds,
         message_kinds=ADDRESSED_KINDS if "mention" in selected_kinds else (),
-        grouped=grouped == "true",
+        grouped=grouped,
         actor_id=None if actor_id is None else int(actor_id),
     )
 

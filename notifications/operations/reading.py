@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from functools import partial
-from typing import Literal, Unpack, cast
+from typing import Unpack, cast
 
 from common.http.filtered_pages import Bounds, LowerBoundsQuery
 from common.http.pagination import DEFAULT_LIMIT
@@ -38,12 +38,12 @@ _NOTIFICATION_EXAMPLE = {
 def list_notifications(
     caller: SignedIn,
     kinds: str = "",
-    grouped: Literal["true", "false"] = "false",
+    grouped: bool = False,
     cursor: str | None = None,
     limit: int = DEFAULT_LIMIT,
-    messages: Literal["true", "false"] = "true",
+    messages: bool = True,
     actor_id: str | None = None,
-    held: Literal["true", "false"] = "false",
+    held: bool = False,
     **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
     """My notifications.
@@ -52,10 +52,10 @@ def list_notifications(
     """
     selection = lists.Selection(
         kinds=read_kinds(kinds),
-        message_kinds=read_kinds(kinds) if messages == "true" else (),
-        grouped=grouped == "true",
+        message_kinds=read_kinds(kinds) if messages else (),
+        grouped=grouped,
         actor_id=None if actor_id is None else min(int(actor_id), MAX_ID),
-        is_held=held == "true",
+        is_held=held,
     )
     find = partial(lists.list_items, caller.viewer_id, selection)
     bounds = Bounds.read(cursor=cursor, **lower)
@@ -70,10 +70,10 @@ def list_notifications(
     response=serializers.UnreadAnswer,
     response_example={"unread": 3},
 )
-def count_unread(caller: SignedIn, messages: Literal["true", "false"] = "true") -> Json:
+def count_unread(caller: SignedIn, messages: bool = True) -> Json:
     """The number of my unread notifications."""
     unread = selectors.count_unread([caller.viewer_id]).get(caller.viewer_id, Unread())
-    return {"unread": unread.total if messages == "true" else unread.total - unread.messages}
+    return {"unread": unread.total if messages else unread.total - unread.messages}
 
 
 @operation(
@@ -124,9 +124,7 @@ def mark_each_read(caller: SignedIn, ids: Sequence[str]) -> Json:
     scope="write",
     query=serializers.GroupedQuery,
 )
-def delete(
-    caller: SignedIn, notification_id: str, grouped: Literal["true", "false"] = "false"
-) -> None:
+def delete(caller: SignedIn, notification_id: str, grouped: bool = False) -> None:
     """Delete a notification.
 
     With `grouped=true`, it also deletes the older notifications of its group.
@@ -134,7 +132,7 @@ def delete(
     services.drop(
         user_id=caller.viewer_id,
         notification_id=require_id(notification_id, "notification"),
-        grouped=grouped == "true",
+        grouped=grouped,
     )
 
 

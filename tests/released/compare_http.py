@@ -1,5 +1,6 @@
 """Finds the changes between two descriptions of the HTTP API that break a client."""
 
+import json
 import re
 from collections.abc import Iterator
 
@@ -43,13 +44,30 @@ def _compare_requests(name: str, old: Json, new: Json, schemas: Requests) -> Ite
         if scheme not in new["authentication"] and "none" not in new["authentication"]:
             yield f"{name}: authentication was {scheme}, is {' or '.join(new['authentication'])}"
 
-    yield from schemas.compare(name, old.get("parameters", {}), new.get("parameters", {}))
+    yield from schemas.compare(name, _parameters_as_sent(old), _parameters_as_sent(new))
 
     no_body = {"required": False, "content": {}}
     before, after = old.get("body", no_body), new.get("body", no_body)
     if after["required"] and not before["required"]:
         yield f"{name} > body: is newly required"
     yield from _compare_content(f"{name} > body", before["content"], after["content"], schemas)
+
+
+def _parameters_as_sent(operation: Json) -> Json:
+    """Describes each boolean parameter as the two words that a client puts into the URL."""
+    parameters: Json = operation.get("parameters", {})
+    if not parameters:
+        return parameters
+    properties = {
+        name: _as_words(schema) if schema.get("type") == "boolean" else schema
+        for name, schema in parameters["properties"].items()
+    }
+    return parameters | {"properties": properties}
+
+
+def _as_words(flag: Json) -> Json:
+    default = {"default": json.dumps(flag["default"])} if "default" in flag else {}
+    return flag | {"type": "string", "enum": ["true", "false"]} | default
 
 
 def _compare_responses(name: str, old: Json, new: Json, schemas: Responses) -> Iterator[str]:

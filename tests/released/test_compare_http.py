@@ -143,6 +143,11 @@ def test_a_response_may_promise_more_but_not_less(more: Json, less: Json, messag
             parameter("q", schema=choice("a")),
             " > query q: value 'b' is gone",
         ),
+        (
+            parameter("q", schema=choice("true", "false", "auto")),
+            parameter("q", schema={"type": "boolean"}),
+            " > query q: value 'auto' is gone",
+        ),
         ({"requestBody": content(TEXT)}, {}, " > body: media type application/json is gone"),
         (
             {"requestBody": content(TEXT)},
@@ -197,8 +202,12 @@ def test_a_replacement_is_a_break(old: Json, new: Json, message: str) -> None:
             document("/t/{tweet_id}", **parameter("tweet_id", "path", required=True)),
         ),
         (document(responses={"204": {}, "409": content(TEXT)}), document()),
+        (
+            document(**parameter("q", schema=choice("true", "false") | {"default": "false"})),
+            document(**parameter("q", schema={"type": "boolean", "default": False})),
+        ),
     ],
-    ids=["prose", "spelling", "reference", "alternative", "header", "path", "fewer errors"],
+    ids=["prose", "spelling", "reference", "alternative", "header", "path", "fewer errors", "flag"],
 )
 def test_a_change_that_no_client_notices_is_no_break(old: Json, new: Json) -> None:
     assert compare(old, new) == []

@@ -77,14 +77,11 @@ def end_auto_deletion(caller: SignedIn) -> None:
     response_example={"num_tweets": 120, "num_reposts": 8, "is_more": False},
 )
 def preview_auto_deletion(
-    caller: SignedIn, /, after_days: int, keep_from_likes: int | None = None, **flags: str
+    caller: SignedIn, /, after_days: int, keep_from_likes: int | None = None, **flags: bool
 ) -> Json:
     """Count what a rule would delete today."""
     rule = AutoDeletion(
-        user_id=caller.viewer_id,
-        after_days=after_days,
-        keep_from_likes=keep_from_likes,
-        **{name: value == "true" for name, value in flags.items()},
+        user_id=caller.viewer_id, after_days=after_days, keep_from_likes=keep_from_likes, **flags
     )
     return preview(rule)._asdict()
 

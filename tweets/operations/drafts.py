@@ -163,11 +163,11 @@ def list_drafts(caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LI
     response_example={"scheduled": [_DRAFT_EXAMPLE | _TIME_EXAMPLE], "next": None},
 )
 def list_scheduled(
-    caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT, simple: str = "false"
+    caller: SignedIn, cursor: Cursor = None, limit: int = DEFAULT_LIMIT, simple: bool = False
 ) -> Json:
     """One's scheduled drafts, the soonest first."""
     page = selectors.list_scheduled(
-        caller.viewer_id, cursor=read_cursor(cursor), limit=limit, only_simple=simple == "true"
+        caller.viewer_id, cursor=read_cursor(cursor), limit=limit, only_simple=simple
     )
     return {"scheduled": _serialize_drafts(page.items), "next": format_cursor(page.next)}
 

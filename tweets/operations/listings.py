@@ -333,14 +333,14 @@ def list_public(
     cursor: Cursor = None,
     limit: int = DEFAULT_LIMIT,
     only: str = "",
-    threads: str = "false",
+    threads: bool = False,
     **lower: Unpack[LowerBoundsQuery],
 ) -> bytes:
     """The newest tweets of all.
 
     Replies and reposts are left out.
     """
-    find = partial(listings.public, with_threads=threads == "true", only_media=bool(only))
+    find = partial(listings.public, with_threads=threads, only_media=bool(only))
     return _serialize_timeline(find, caller, limit, only, Q(), cursor=cursor, **lower)
 
 

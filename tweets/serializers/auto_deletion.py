@@ -4,10 +4,10 @@ from typing import Any
 
 from rest_framework import serializers
 
+from common.http.query_flags import QueryFlagField
 from common.http.serializers import (
     CountField,
     FlagField,
-    OptionField,
     OwnPasswordField,
     StrictSerializer,
 )
@@ -43,13 +43,13 @@ class AutoDeletionBody(_Choices):
 
 class DeletionPreviewQuery(serializers.Serializer[Any]):
     after_days = serializers.IntegerField(**_DAYS)
-    keep_pinned = OptionField(["true", "false"], required=False)
-    keep_bookmarked = OptionField(["true", "false"], required=False)
-    keep_messages = OptionField(["true", "false"], required=False)
-    keep_imported = OptionField(["true", "false"], required=False)
-    keep_media = OptionField(["true", "false"], required=False)
-    keep_polls = OptionField(["true", "false"], required=False)
-    keep_reposts = OptionField(["true", "false"], required=False)
+    keep_pinned = QueryFlagField(required=False)
+    keep_bookmarked = QueryFlagField(required=False)
+    keep_messages = QueryFlagField(required=False)
+    keep_imported = QueryFlagField(required=False)
+    keep_media = QueryFlagField(required=False)
+    keep_polls = QueryFlagField(required=False)
+    keep_reposts = QueryFlagField(required=False)
     keep_from_likes = serializers.IntegerField(**_LIKES)
 
 

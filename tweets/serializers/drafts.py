@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy
 from rest_framework import serializers
 
 from common.http.pagination import PageQuery
+from common.http.query_flags import QueryFlagField
 from common.http.serializers import (
     IdField,
     ListField,
@@ -126,10 +127,8 @@ class DraftChangesBody(ThreadBody):
 
 
 class ScheduledQuery(PageQuery):
-    simple = OptionField(
-        ["true", "false"],
-        default="false",
-        help_text="`true` leaves out threads, and drafts with `recipient_ids`",
+    simple = QueryFlagField(
+        default=False, help_text="`true` leaves out threads, and drafts with `recipient_ids`"
     )
 
 

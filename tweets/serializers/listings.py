@@ -6,6 +6,7 @@ from rest_framework import serializers
 
 from common.http.lookups import CommaListField, IdsField
 from common.http.pagination import BoundedQuery, PageQuery, previous_field
+from common.http.query_flags import QueryFlagField
 from common.http.serializers import (
     OptionField,
     TextField,
@@ -31,9 +32,7 @@ class TimelineQuery(BoundedQuery):
 
 
 class PublicQuery(TimelineQuery):
-    threads = OptionField(
-        ["true", "false"], required=False, help_text="with authors' replies to their own tweets"
-    )
+    threads = QueryFlagField(required=False, help_text="with authors' replies to their own tweets")
 
 
 class HashtagQuery(TimelineQuery):

@@ -9,6 +9,7 @@ from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers
 
 from common.http.pagination import NumberField, PageQuery
+from common.http.query_flags import QueryFlagField
 from common.http.serializers import (
     CountField,
     FlagField,
@@ -202,8 +203,7 @@ class MentionsBody(StrictSerializer):
 
 
 class DeleteQuery(serializers.Serializer[Any]):
-    delete_media = OptionField(
-        ["true", "false"],
+    delete_media = QueryFlagField(
         required=False,
         help_text="deletes its uploads, which you could otherwise post again for a day",
     )

@@ -14,7 +14,6 @@ from django.utils.html import format_html
 
 from accounts import operations as accounts
 from common.errors import OUTAGES, ServiceError
-from common.http.query_flags import QUERY_FALSE
 from common.languages import current_language
 from notifications import operations as notifications
 from web.identities import describe_provider
@@ -123,7 +122,7 @@ def _count_unread(request: Request) -> int | None:
     if request.num_unread is not None:
         return request.num_unread
     try:
-        return int(notifications.count_unread(messages=QUERY_FALSE)["unread"])
+        return int(notifications.count_unread(messages=False)["unread"])
     except (ServiceError, *OUTAGES):
         return None
 

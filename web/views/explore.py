@@ -10,7 +10,6 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from accounts import operations as accounts
 from common.errors import Invalid
 from common.fediverse.handles import drop_own_host
-from common.http.query_flags import QUERY_TRUE
 from common.text.tweet_urls import parse_profile_url, parse_tweet_url
 from federation import operations as federation
 from operations.json_types import User
@@ -102,7 +101,7 @@ def _render_results(request: Request, query: str) -> HttpResponse:
         return render_page(request, "search.html", **context)
     try:
         results = search.search(
-            query, cursor=cursor, sort=tab, partial=QUERY_TRUE, time_zone=context["zone"]
+            query, cursor=cursor, sort=tab, partial=True, time_zone=context["zone"]
         )
     except Invalid as error:
         if is_partial(request):

@@ -6,7 +6,6 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
-from common.http.query_flags import QUERY_TRUE
 from common.idempotency import derive_form_key
 from feed import operations as feed
 from grpc_services.domain.constants import MAX_LISTS
@@ -56,7 +55,7 @@ def members(request: Request, list_id: int) -> HttpResponse:
         page = accounts.list_following_of(str(request.viewer_id), cursor=cursor)
     else:
         source = "members"
-        page = accounts.list_members(people_list["id"], cursor=cursor, with_suspended=QUERY_TRUE)
+        page = accounts.list_members(people_list["id"], cursor=cursor, with_suspended=True)
         if not page["users"] and not cursor:
             return redirect(f"{request.path}?following")
 

@@ -9,7 +9,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from common.errors import NotFound
-from common.http.query_flags import QUERY_TRUE
 from notifications import operations as notifications
 from web.pages.decorators import signed_in
 from web.pages.redirects import redirect_back
@@ -94,7 +93,7 @@ def held_notifications(request: Request, request_id: int) -> HttpResponse:
     """Lists the held notifications of one request, without accepting the request."""
     held_request = notifications.get_request(str(request_id))["request"]
     page = notifications.list_notifications(
-        actor_id=held_request["actor"]["id"], held=QUERY_TRUE, cursor=request.GET.get("cursor")
+        actor_id=held_request["actor"]["id"], held=True, cursor=request.GET.get("cursor")
     )
     return render_list(
         request,

@@ -55,8 +55,7 @@ def overview(request: Request) -> HttpResponse:
         return _render_form(request, form)
     try:
         rule = _read_rule(form)
-        flags = {name: "true" if rule[name] else "false" for name in _EXCEPTIONS}
-        preview = tweets.preview_auto_deletion(**rule | flags)
+        preview = tweets.preview_auto_deletion(**rule)
     except (Invalid, Malformed) as error:
         return _render_form(request, form, status=422, errors=errors_by_field(error))
 
