@@ -30,7 +30,7 @@ _console = Console(stderr=True)
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Runs the benchmarks. Returns exit status 0 if every row holds its gate or is a known miss."""
+    """Runs the benchmarks. Returns exit status 0 unless a row has wrong data or misses a gate."""
     options = _parse(arguments)
     rows = choose_rows(options.rows)
     server_problem = find_server_problem()

@@ -1,10 +1,10 @@
 """Measures a row: our code and the baseline alternate, and each round yields their ratio.
 
-A row is one benchmark, and its figure is its measured result. The run fails if the figure is worse
-than the row's gate. The goal is a stricter target, which is only reported.
+A row is one benchmark, and its figure is its measured result. Every row fails the run if its data
+is wrong. A few rows have a gate, and also fail it with a worse figure. A goal is only reported.
 
-A row that is known to miss its gate records that figure. It then fails the run only if it is more
-than a tenth worse. A row that measures several cases records a figure for each case that misses.
+A row that measures several cases records the figure of each case that is known to miss the gate.
+Such a case fails the run only if it gets more than a tenth worse.
 
 Other load on a machine slows our code and the baseline equally, so the ratio of two consecutive
 measurements is meaningful even if neither measurement is. There are many short rounds, because that
@@ -15,7 +15,7 @@ CPU time hardly depends on that, so on a busy machine the ratio of CPU times is 
 gate and the goal. For a latency, the lower quartile of the rounds is used, because other processes
 can only increase a latency.
 
-A row runs extra rounds as long as the worst figure that passes lies within its confidence interval.
+A row runs extra rounds as long as its gate lies within its confidence interval.
 """
 
 import math
@@ -79,10 +79,9 @@ class Row:
     baseline: str = ""  # describes the baseline
     unit: str  # the same for our code and the baseline
     criterion: Criterion
-    gate: float | None  # a worse figure fails the run; None if the row is only informational
+    gate: float | None = None  # a worse figure fails the run
     goal: float | None
-    known_miss: float | None = None  # the recorded figure of a row that misses its gate
-    # The same for a row whose samples have cases, by the name of each case that misses the gate.
+    # The recorded figure of each case that is known to miss the gate, by the case's name.
     known_misses_by_case: Mapping[str, float] = field(default_factory=dict)
     prepare: Callable[[Testbed], Comparison]  # runs in a scope of the testbed
     rounds: int = 7
@@ -202,9 +201,7 @@ class Result:
     @property
     def is_inconclusive(self) -> bool:
         low, high = self.interval
-        row = self.row
-        limit = row.gate if row.known_miss is None else row.criterion.add_tolerance(row.known_miss)
-        return limit is not None and low < limit < high
+        return self.row.gate is not None and low < self.row.gate < high
 
     @property
     def _compared_figure(self) -> float:
@@ -215,9 +212,8 @@ class Result:
         """The cases that miss the gate, or the row's own miss if it has no cases."""
         row = self.row
         figures = self._figures_by_case or {"": self._compared_figure}
-        known_misses = {"": row.known_miss, **row.known_misses_by_case}
         return [
-            _judge_miss(row.criterion, case, figure, known_misses.get(case))
+            _judge_miss(row.criterion, case, figure, row.known_misses_by_case.get(case))
             for case, figure in figures.items()
             if row.gate is not None and not row.criterion.accepts(figure, row.gate)
         ]

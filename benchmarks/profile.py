@@ -12,7 +12,7 @@ PROFILE_DIR = Path(__file__).parent / "profiles"
 # Maps each profiling target to the benchmark row that generates its load.
 TARGETS = {
     "feed": "feed",
-    "mastodon_home": "mastodon_home",
+    "mastodon_home": "everyday.home",
     "home": "home",
     "post": "post",
     "likes": "likes",

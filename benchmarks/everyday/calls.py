@@ -102,60 +102,7 @@ def post(site: Community, member: Member) -> Exchange:
     )
 
 
-# Our own API
-
-
-def api_home(site: Community, member: Member) -> Exchange:
-    return _list_tweets("/feed", member, _home_ids(site, member))
-
-
-def api_public(site: Community, member: Member) -> Exchange:
-    return _list_tweets("/public", member, _newest(site.tweets))
-
-
-def api_hashtag(site: Community, member: Member) -> Exchange:
-    return _list_tweets(f"/tags/{HASHTAG}/tweets", member, _hashtag_ids(site))
-
-
-def api_profile(site: Community, member: Member) -> Exchange:
-    author = _choose_author(site, member)
-    return _list_tweets(f"/users/{author.id}/tweets", member, _profile_ids(site, author))
-
-
-def api_thread(site: Community, member: Member) -> Exchange:
-    author = _choose_author(site, member)
-    return _list_tweets(f"/tweet/{author.thread_id}", member, _reply_ids(site, author), "replies")
-
-
-def api_notifications(site: Community, member: Member) -> Exchange:
-    return Exchange(
-        _get(f"/users/me/notifications?limit={PAGE_SIZE}", member.api),
-        lambda body: sorted(_read_ids(item["tweet"] for item in json.loads(body)["notifications"])),
-        member.notified_tweet_ids,
-    )
-
-
-def api_account(site: Community, member: Member) -> Exchange:
-    raw_request = _get("/users/me", member.api)
-    return Exchange(raw_request, lambda body: json.loads(body)["user"]["username"], member.name)
-
-
-def api_like(site: Community, member: Member) -> Exchange:
-    id, follower = _choose_tweet_to_like(site)
-    raw_request = request(
-        "POST", f"/tweet/{id}/like", headers=follower.api | {"Content-Length": "0"}
-    )
-    return Exchange(raw_request, lambda body: json.loads(body)["tweet"]["num_likes"], 1)
-
-
-def api_post(site: Community, member: Member) -> Exchange:
-    text = make_tweet_text(member.number)
-    body = json.dumps({"content": text}).encode()
-    raw_request = request("POST", "/tweet", headers=member.api, body=body)
-    return Exchange(raw_request, lambda body: json.loads(body)["tweet"]["content"], text)
-
-
-WRITES = (like, post, api_like, api_post)
+WRITES = (like, post)
 
 
 # The pages
@@ -182,11 +129,6 @@ def _get(path: str, headers: dict[str, str]) -> bytes:
 def _list_statuses(path: str, member: Member, ids: list[int]) -> Exchange:
     raw_request = _get(f"/api/v1/{path}?limit={PAGE_SIZE}", member.app)
     return Exchange(raw_request, lambda body: _read_ids(json.loads(body)), ids)
-
-
-def _list_tweets(path: str, member: Member, ids: list[int], key: str = "tweets") -> Exchange:
-    raw_request = _get(f"{path}?limit={PAGE_SIZE}", member.api)
-    return Exchange(raw_request, lambda body: _read_ids(json.loads(body)[key]), ids)
 
 
 def _open_page(path: str, member: Member, ids: list[int]) -> Exchange:

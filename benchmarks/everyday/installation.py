@@ -29,10 +29,6 @@ class Installation:
     url: str
     process: Process
     database: psycopg2.extensions.cursor
-    processes: Processes
-
-    def run_command(self, *arguments: str) -> None:
-        _run(self.processes, *arguments)
 
     def wait_for_workers(self) -> None:
         wait_until(self._is_idle, problem="the workers did not finish", poll_seconds=0.05)
@@ -70,7 +66,7 @@ def install(database_url: str, redis_url: str, **variables: str) -> Iterator[Ins
         url = web_url(server)
         connection = stack.enter_context(closing(psycopg2.connect(database_url)))
         connection.autocommit = True
-        yield Installation(url, server, connection.cursor(), processes)
+        yield Installation(url, server, connection.cursor())
 
 
 def _run(processes: Processes, *arguments: str) -> None:

@@ -1,4 +1,4 @@
-"""A site with two members, whose writes cause pushes and deliveries to a loopback server."""
+"""A site with two members, whose replies cause pushes to a loopback server."""
 
 import secrets
 from collections.abc import Iterator
@@ -7,28 +7,19 @@ from contextlib import contextmanager
 import httpx
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from benchmarks import federating, push_server
+from benchmarks import push_server
 from benchmarks.arrivals import time_arrival
 from benchmarks.everyday.community import make_tweet_text, post_json, register, register_app
 from benchmarks.everyday.installation import Installation, install
 from benchmarks.push_server import PushServer
 from notifications.push.keys import to_point, to_text
 
-_ADD_FOLLOWER_CODE = """
-from accounts.models import User
-from benchmarks.federating import write_followers
-write_followers(User(id={user_id}), [{inbox!r}])
-"""
-
 
 class Pair:
-    """An author and a follower. The author has a device, and a remote follower if `federates`.
-
-    The follower has neither, so each write causes only one request to the server.
-    """
+    """An author and a follower. Only the author has a device, so each reply causes one push."""
 
     def __init__(
-        self, installation: Installation, client: httpx.Client, server: PushServer, federates: bool
+        self, installation: Installation, client: httpx.Client, server: PushServer
     ) -> None:
         self.installation, self._client, self._server = installation, client, server
         app = register_app(client)
@@ -37,18 +28,10 @@ class Pair:
         self._tweet_id = self._post()
         installation.wait_for_workers()
         self._subscribe()
-        if federates:
-            inbox = f"{server.urls[0]}/inbox"
-            code = _ADD_FOLLOWER_CODE.format(user_id=self._author.id, inbox=inbox)
-            installation.run_command("shell", "--no-imports", "-c", code)
 
     def time_push(self) -> float:
         """Replies to the author, and returns the milliseconds until the push arrives."""
         return time_arrival(self._server, self._reply)
-
-    def time_delivery(self) -> float:
-        """Posts as the author, and returns the milliseconds until the delivery arrives."""
-        return time_arrival(self._server, self._post)
 
     def _post(self) -> str:
         text = make_tweet_text(1)
@@ -73,15 +56,11 @@ class Pair:
 
 
 @contextmanager
-def start_pair(
-    database_url: str, redis_url: str, *, federates: bool, **variables: str
-) -> Iterator[Pair]:
+def start_pair(database_url: str, redis_url: str, **variables: str) -> Iterator[Pair]:
     """Starts the site as `install` does, and fills it."""
-    if federates:
-        variables |= federating.ENVIRONMENT
     with (
         push_server.serving() as server,
         install(database_url, redis_url, **server.environment, **variables) as installation,
         httpx.Client(base_url=installation.url, timeout=60, trust_env=False) as client,
     ):
-        yield Pair(installation, client, server, federates)
+        yield Pair(installation, client, server)

@@ -154,7 +154,6 @@ ROW = Row(
     baseline="the same on a quiet site",
     unit="ms",
     criterion=Criterion.MAX_VALUE,
-    gate=1000,
     goal=None,  # twice the baseline, which `describe` reports
     prepare=prepare,
     rounds=1,

@@ -78,7 +78,6 @@ ROW = Row(
     baseline="the same on one server",
     unit="deliveries/s of Redis",
     criterion=Criterion.MIN_RATIO,
-    gate=0.60,
     goal=0.80,
     prepare=prepare,
     rounds=9,

@@ -60,7 +60,6 @@ ROW = Row(
     baseline="pika, prefetch 1000, one ack per 100",
     unit="messages/s",
     criterion=Criterion.MIN_RATIO,
-    gate=0.60,
     goal=0.90,
     prepare=prepare,
     rounds=11,

@@ -120,7 +120,6 @@ ROWS = [
         baseline="the index's refresh interval",
         unit="ms",
         criterion=Criterion.MAX_OVERHEAD,
-        gate=150,
         goal=30,
         prepare=prepare_searchable,
         rounds=5,

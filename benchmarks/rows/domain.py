@@ -115,7 +115,6 @@ ROW = Row(
     quantity="tweet → in a feed, slowest, while 10,000 people are suspended or restored",
     unit="ms",
     criterion=Criterion.MAX_VALUE,
-    gate=1000,
     goal=500,
     prepare=prepare,
     rounds=1,

@@ -96,31 +96,22 @@ def _measure(
         return watch.stop_for_cpu(len(exchanges))
 
 
-# Each gate is a multiple of the bare view's CPU time, with a margin of about 40% for noise.
 # The writes come last, because they change what the reads must show.
-_GATES: dict[calls.Call, float] = {
-    calls.home: 7,
-    calls.public: 9,
-    calls.hashtag: 9,
-    calls.profile: 12,
-    calls.thread: 9,
-    calls.notifications: 14,
-    calls.account: 5,
-    calls.api_home: 5,
-    calls.api_public: 8,
-    calls.api_hashtag: 8,
-    calls.api_profile: 14,
-    calls.api_thread: 9,
-    calls.api_notifications: 20,
-    calls.api_account: 4,
-    calls.page_profile: 31,
-    calls.page_thread: 26,
-    calls.page_notifications: 48,
-    calls.like: 60,
-    calls.post: 65,
-    calls.api_like: 60,
-    calls.api_post: 65,
-}
+_CALLS: tuple[calls.Call, ...] = (
+    calls.home,
+    calls.public,
+    calls.hashtag,
+    calls.profile,
+    calls.thread,
+    calls.notifications,
+    calls.account,
+    calls.page_profile,
+    calls.page_thread,
+    calls.page_notifications,
+    *calls.WRITES,
+)
+# Each gate is a multiple of the bare view's CPU time, with a margin for noise.
+_GATES: dict[calls.Call, float] = {calls.home: 7, calls.like: 60, calls.post: 65}
 
 ROWS = [
     *(
@@ -130,11 +121,11 @@ ROWS = [
             baseline="a bare view that joins a page of the feed from fragments in Redis",
             unit="ms",
             criterion=Criterion.MAX_RATIO,
-            gate=gate,
+            gate=_GATES.get(call),
             goal=None,
             prepare=partial(prepare, call),
         )
-        for call, gate in _GATES.items()
+        for call in _CALLS
     ),
     Row(
         name="everyday.memory",

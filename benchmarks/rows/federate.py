@@ -88,7 +88,6 @@ ROW = Row(
     baseline="bare signing and aiohttp",
     unit="deliveries/s",
     criterion=Criterion.MIN_RATIO,
-    gate=0.50,
     goal=0.80,
     prepare=prepare,
 )

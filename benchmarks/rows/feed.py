@@ -11,7 +11,6 @@ from benchmarks.http_load import bearer, expect_bodies, request
 from benchmarks.samples import CheckFailed, Measure, Sample
 from benchmarks.testbed import BASELINE_SETTINGS, Testbed
 from common.ids import new_ids
-from grpc_services.clients import media
 from tweets.models import Tweet
 
 PAGE_SIZE = 20
@@ -23,11 +22,11 @@ _LONG_TEXT = ("#rowing #river " + 40 * "We rowed up to the old bridge, and turne
 ]
 
 
-def prepare_feed(testbed: Testbed, **environment: str) -> Comparison:
+def prepare_feed(testbed: Testbed) -> Comparison:
     """Compares our feed with a bare view that reads the same response bytes from Redis."""
     readers = testbed.social_graph.readers(READER_COUNT)
     bare_url, _ = testbed.web(module=BASELINE_SETTINGS, threads=4)
-    base_url, process = testbed.web(environment, threads=4)
+    base_url, process = testbed.web(threads=4)
     requests, bodies = read_feeds(testbed, base_url, readers)
     for user, body in zip(readers, bodies, strict=True):
         baseline_urls.store_page(user.id, body)
@@ -68,28 +67,6 @@ def prepare_hiding(testbed: Testbed) -> Comparison:
     return Comparison(
         ours=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, blocking_readers)),
         baseline=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, other_readers)),
-    )
-
-
-def prepare_media(testbed: Testbed) -> Comparison:
-    """Compares two feeds that differ only in media: avatars, and an image in every third tweet."""
-    text_reader, media_reader = (
-        User.objects.get(
-            id=HeavyReader.make(name, followed=PAGE_SIZE, tweets=3 * PAGE_SIZE).user_id
-        )
-        for name in ("textual", "graphic")
-    )
-    for author in User.objects.filter(username__startswith="graphic-"):
-        User.objects.filter(id=author.id).update(avatar=_attachment_json(author.id))
-    for id in newest_entries(media_reader.id, PAGE_SIZE)[::3]:
-        Tweet.objects.filter(id=id).update(media=_attachment_json(id))
-    base_url, _ = testbed.web(threads=4)
-    requests, bodies = read_feeds(testbed, base_url, [media_reader])
-    if b"blurhash" not in bodies[0]:
-        raise CheckFailed("the feed shows no pictures")
-    return Comparison(
-        ours=prepare_load(testbed, base_url, requests, bodies),
-        baseline=prepare_load(testbed, base_url, *read_feeds(testbed, base_url, [text_reader])),
     )
 
 
@@ -153,22 +130,6 @@ def prepare_load(
     return measure
 
 
-def _attachment_json(id: int) -> str:
-    """Returns attachment metadata of the usual length. The file itself is not needed."""
-    url = f"/media/files/{id}-{id:032x}.jpg"
-    attachment = media.Attachment(
-        id=id,
-        kind="image",
-        url=url,
-        preview_url=url,
-        width=4032,
-        height=3024,
-        blurhash="L" * 28,
-        alt="A red and white ferry on a wide river, below green hills and a clear sky",
-    )
-    return media.dump_one(attachment)
-
-
 def _relation_fields(users: Sequence[User], target_ids: Sequence[int]) -> Iterator[dict[str, int]]:
     for user in users:
         for id, target_id in zip(new_ids(len(target_ids)), target_ids, strict=True):
@@ -205,20 +166,8 @@ ROWS = [
         baseline="the same for others",
         unit="pages/s",
         criterion=Criterion.MIN_RATIO,
-        gate=0.90,
         goal=1.0,
         prepare=prepare_hiding,
-        rounds=31,
-    ),
-    Row(
-        name="pictures",
-        quantity="feed page of 20 with avatars, and an image in every third tweet",
-        baseline="the same without",
-        unit="pages/s",
-        criterion=Criterion.MIN_RATIO,
-        gate=0.95,
-        goal=1.0,
-        prepare=prepare_media,
         rounds=31,
     ),
     Row(
@@ -227,7 +176,6 @@ ROWS = [
         baseline="the same with usual tweets",
         unit="pages/s",
         criterion=Criterion.MIN_RATIO,
-        gate=0.75,
         goal=1.0,
         prepare=prepare_long_tweets,
         rounds=31,

@@ -69,6 +69,7 @@ REMOTE_ROW = replace(
     ROW,
     name="growth_remote",
     quantity="the same where nine tenths of the people and entries are remote",
+    gate=None,
     known_misses_by_case={},
     prepare=prepare_remote,
 )

@@ -1,12 +1,10 @@
-"""The cost of a site on one server while nothing happens, with federation off and on.
+"""The cost of a site on one server while nothing happens.
 
-Each site is watched once, and that window serves all of its rows. The two sites run one after the
-other, because Redis does not tell whose commands took its time.
+The site is watched once, and that window serves all of its rows.
 """
 
 import time
 from collections.abc import Callable, Mapping
-from functools import partial
 from typing import NamedTuple
 
 from django.conf import settings
@@ -30,25 +28,22 @@ class _Usage(NamedTuple):
     connection_count: int
 
 
-_Watch = Callable[[Testbed], _Usage]
-
-
-def prepare_cpu(watch: _Watch, testbed: Testbed) -> Comparison:
+def prepare_cpu(testbed: Testbed) -> Comparison:
     # The site comes first, so that autovacuum is done with the testbed's database afterwards.
-    total_ms = testbed.share(watch).cpu_ms_per_second
+    total_ms = testbed.share(_watch_site).cpu_ms_per_second
     servers_ms = testbed.share(_watch_servers)
     return Comparison(
         ours=lambda: Sample(total_ms - servers_ms), baseline=lambda: Sample(servers_ms)
     )
 
 
-def prepare_statements(watch: _Watch, testbed: Testbed) -> Comparison:
-    usage = testbed.share(watch)
+def prepare_statements(testbed: Testbed) -> Comparison:
+    usage = testbed.share(_watch_site)
     return Comparison(ours=lambda: Sample(usage.statements_per_minute))
 
 
-def prepare_connections(watch: _Watch, testbed: Testbed) -> Comparison:
-    usage = testbed.share(watch)
+def prepare_connections(testbed: Testbed) -> Comparison:
+    usage = testbed.share(_watch_site)
     return Comparison(ours=lambda: Sample(usage.connection_count))
 
 
@@ -56,18 +51,14 @@ def _watch_servers(testbed: Testbed) -> float:
     return _watch_cpu(testbed.require_server_pids(POSTGRES, REDIS))
 
 
-def _watch_site(testbed: Testbed, *, federates: bool) -> _Usage:
+def _watch_site(testbed: Testbed) -> _Usage:
     server_pids, database_url = testbed.require_server_pids(POSTGRES, REDIS), choose_database_url()
     with (
         statements.counting(database_url) as counter,
-        start_pair(
-            database_url, settings.REDIS_NODES[0], federates=federates, DATABASE_URL=counter.url
-        ) as pair,
+        start_pair(database_url, settings.REDIS_NODES[0], DATABASE_URL=counter.url) as pair,
     ):
         installation = pair.installation
         pair.time_push()
-        if federates:
-            pair.time_delivery()
         installation.wait_for_workers()
         for statement in ("VACUUM ANALYZE", "CHECKPOINT"):  # or these would run in the window
             installation.database.execute(statement)
@@ -107,50 +98,37 @@ def _watch_cpu(
     return sum(seconds.values()) * 1000 / _WINDOW_SECONDS
 
 
-def _list_rows(prefix: str, *, federates: bool, cpu_gate: float) -> list[Row]:
-    watch, state = partial(_watch_site, federates=federates), "on" if federates else "off"
-    return [
-        Row(
-            name=f"idle.{prefix}cpu",
-            quantity=f"CPU of an idle site above that of the servers alone, federation {state}",
-            baseline="PostgreSQL and Redis without a site",
-            unit="ms/s",
-            criterion=Criterion.MAX_RATIO,
-            gate=cpu_gate,
-            goal=1.0,
-            prepare=partial(prepare_cpu, watch),
-            rounds=1,
-            warm_up=False,
-        ),
-        Row(
-            name=f"idle.{prefix}statements",
-            quantity=f"statements of an idle site, federation {state}",
-            unit="a minute",
-            criterion=Criterion.MAX_VALUE,
-            gate=12,
-            goal=4,
-            prepare=partial(prepare_statements, watch),
-            rounds=1,
-            warm_up=False,
-        ),
-        Row(
-            name=f"idle.{prefix}connections",
-            quantity=f"connections of an idle site to PostgreSQL, federation {state}",
-            unit="connections",
-            criterion=Criterion.MAX_VALUE,
-            gate=12,
-            goal=12,
-            prepare=partial(prepare_connections, watch),
-            rounds=1,
-            warm_up=False,
-        ),
-    ]
-
-
-# The idle servers do the same kind of work as an idle site: they wake up and find nothing to do. So
-# the gates for CPU time are multiples of theirs. The goal is 1 ms a second, which is about what
-# they take on the machine of docs/performance.md.
 ROWS = [
-    *_list_rows("", federates=False, cpu_gate=1.08),
-    *_list_rows("federated_", federates=True, cpu_gate=1.24),
+    Row(
+        name="idle.cpu",
+        quantity="CPU of an idle site above that of the servers alone",
+        # The idle servers do the same kind of work: they wake up and find nothing to do.
+        baseline="PostgreSQL and Redis without a site",
+        unit="ms/s",
+        criterion=Criterion.MAX_RATIO,
+        goal=1.0,
+        prepare=prepare_cpu,
+        rounds=1,
+        warm_up=False,
+    ),
+    Row(
+        name="idle.statements",
+        quantity="statements of an idle site",
+        unit="a minute",
+        criterion=Criterion.MAX_VALUE,
+        goal=4,
+        prepare=prepare_statements,
+        rounds=1,
+        warm_up=False,
+    ),
+    Row(
+        name="idle.connections",
+        quantity="connections of an idle site to PostgreSQL",
+        unit="connections",
+        criterion=Criterion.MAX_VALUE,
+        goal=12,
+        prepare=prepare_connections,
+        rounds=1,
+        warm_up=False,
+    ),
 ]

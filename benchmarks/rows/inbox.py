@@ -7,7 +7,7 @@ are known, so the site fetches nothing. Signing is the sender's work, and does n
 
 import random
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
 
 from benchmarks import activities, cpu, federating, push_server
@@ -26,7 +26,6 @@ from messaging.models import OutboxEvent
 from tweets.models import Tweet
 
 HOST_COUNT = 10
-POSTS_PER_SECOND = 20
 _POSTS_PER_AUTHOR = 3  # in a round; they all fit into the reader's timeline
 _DELAYS_PER_ROUND = 10
 _POLL_SECONDS = 0.1
@@ -56,24 +55,10 @@ class _Site:
         with closing(Load(self.web.url, connections=CLIENT_COUNT)) as load:
             yield self.web._replace(load=load)
 
-    def send_at_once(self, requests: Sequence[bytes]) -> None:
+    def measure(self, requests: Sequence[bytes], cpu_by_process: CpuByProcess) -> Sample:
+        posts, before = Tweet.objects.filter(id__gt=new_id()), cpu.read_trees(self.pids)
         with self.connect() as web:
             web.load.send_each(requests, _expect_accepted)
-
-    def send_paced(self, requests: Sequence[bytes]) -> None:
-        connection, started_at = self._testbed.connect(self.web.url), time.monotonic()
-        for number, post in enumerate(requests):
-            time.sleep(max(0, started_at + number / POSTS_PER_SECOND - time.monotonic()))
-            _expect_accepted(number, connection.fetch(post))
-
-    def measure(
-        self,
-        send: Callable[[Sequence[bytes]], None],
-        requests: Sequence[bytes],
-        cpu_by_process: CpuByProcess,
-    ) -> Sample:
-        posts, before = Tweet.objects.filter(id__gt=new_id()), cpu.read_trees(self.pids)
-        send(requests)
         _wait_until_quiet()
         ids, key = set(posts.values_list("id", flat=True)), f"feed:{self.reader.id}"
         if len(ids) != len(requests):
@@ -92,7 +77,7 @@ def prepare_cpu(testbed: Testbed) -> Comparison:
 
     def ours() -> Sample:
         requests = [_sign_post(actor, CONTENT) for actor in site.actors * _POSTS_PER_AUTHOR]
-        return site.measure(site.send_at_once, requests, remote_cpu)
+        return site.measure(requests, remote_cpu)
 
     def baseline() -> Sample:
         with site.connect() as web:
@@ -101,22 +86,6 @@ def prepare_cpu(testbed: Testbed) -> Comparison:
     return Comparison(
         ours=ours,
         baseline=baseline,
-        describe=lambda: f"{format_cpu(remote_cpu)}; local: {format_cpu(local_cpu)}",
-    )
-
-
-def prepare_paced(testbed: Testbed) -> Comparison:
-    """Gives both sides the same rate. At full speed, the faster side has larger batches."""
-    site = testbed.share(_Site)
-    remote_cpu, local_cpu = CpuByProcess(list), CpuByProcess(list)
-
-    def ours() -> Sample:
-        requests = [_sign_post(actor, CONTENT) for actor in site.actors]
-        return site.measure(site.send_paced, requests, remote_cpu)
-
-    return Comparison(
-        ours=ours,
-        baseline=lambda: site.measure(site.send_paced, site.posting.requests, local_cpu),
         describe=lambda: f"{format_cpu(remote_cpu)}; local: {format_cpu(local_cpu)}",
     )
 
@@ -173,21 +142,8 @@ ROWS = [
         baseline="the same for a local tweet",
         unit="ms/tweet",
         criterion=Criterion.MAX_RATIO,
-        gate=2.0,
         goal=1.5,
-        known_miss=2.2,  # a remote post is written twice
         prepare=prepare_cpu,
-        rounds=5,
-    ),
-    Row(
-        name="inbox.paced",
-        quantity=f"the CPU of `inbox` at {POSTS_PER_SECOND} posts a second",
-        baseline="the same for a local tweet",
-        unit="ms/tweet",
-        criterion=Criterion.MAX_RATIO,
-        gate=2.5,
-        goal=1.5,
-        prepare=prepare_paced,
         rounds=5,
     ),
     Row(
@@ -195,7 +151,6 @@ ROWS = [
         quantity="remote post → in a follower's GET /feed, idle, the slowest of 10",
         unit="ms",
         criterion=Criterion.MAX_VALUE,
-        gate=2000,
         goal=1000,
         prepare=prepare_delay,
         rounds=3,

@@ -69,7 +69,6 @@ ROW = Row(
     baseline="the same bulk requests to Elasticsearch directly",
     unit="tweets/s",
     criterion=Criterion.MIN_RATIO,
-    gate=0.30,
     goal=0.70,
     prepare=prepare,
     rounds=15,

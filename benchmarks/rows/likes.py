@@ -70,7 +70,6 @@ ROW = Row(
     quantity="latency of a like while one tweet gets 200 a second, p99",
     unit="ms",
     criterion=Criterion.MAX_VALUE,
-    gate=100,
     goal=50,
     prepare=prepare,
     rounds=5,

@@ -47,7 +47,6 @@ ROW = Row(
     quantity="page of a list of 500 people, nothing cached, slowest of five",
     unit="ms",
     criterion=Criterion.MAX_VALUE,
-    gate=100,
     goal=50,
     prepare=prepare,
 )

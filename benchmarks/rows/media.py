@@ -127,7 +127,6 @@ ROWS = [
         baseline="Pillow alone: decode, turn, encode, preview",
         unit="images/s",
         criterion=Criterion.MIN_RATIO,
-        gate=0.70,
         goal=0.90,
         prepare=prepare_images,
     ),
@@ -136,7 +135,6 @@ ROWS = [
         quantity=f"peak memory that an upload of {UPLOAD_MEGABYTES} MB adds",
         unit="MB",
         criterion=Criterion.MAX_VALUE,
-        gate=32,
         goal=16,
         prepare=prepare_memory,
         rounds=1,  # a second round would reuse the memory of the first

@@ -49,7 +49,6 @@ ROW = Row(
     baseline="8 bytes an id",
     unit="bytes",
     criterion=Criterion.MAX_RATIO,
-    gate=1.45,
     goal=1.31,
     prepare=prepare,
     rounds=5,

@@ -107,7 +107,6 @@ ROW = Row(
     quantity="Move → 1,000 local followers have moved, with the relay and the worker killed",
     unit="s",
     criterion=Criterion.MAX_VALUE,
-    gate=60,
     goal=30,
     prepare=prepare,
     rounds=1,

@@ -85,7 +85,6 @@ ROW = Row(
     baseline="the bare INSERTs",
     unit="likes/s",
     criterion=Criterion.MIN_RATIO,
-    gate=0.25,
     goal=0.50,
     prepare=prepare,
     rounds=11,

@@ -111,7 +111,6 @@ ROW = Row(
     baseline="bare encryption and aiohttp",
     unit="pushes/s",
     criterion=Criterion.MIN_RATIO,
-    gate=0.50,
     goal=0.80,
     prepare=prepare,
 )

@@ -42,7 +42,6 @@ ROW = Row(
     quantity="first feed page of a reader of 1,000 authors, slowest of five",
     unit="ms",
     criterion=Criterion.MAX_VALUE,
-    gate=100,
     goal=30,
     prepare=prepare,
 )

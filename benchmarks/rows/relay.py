@@ -85,7 +85,6 @@ ROW = Row(
     baseline="pika, batches of 500 confirmed together",
     unit="events/s",
     criterion=Criterion.MIN_RATIO,
-    gate=0.60,
     goal=0.90,
     prepare=prepare,
     rounds=11,

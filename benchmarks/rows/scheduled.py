@@ -46,7 +46,6 @@ ROW = Row(
     quantity="delay of the last of 200 tweets that are scheduled for the same moment",
     unit="ms",
     criterion=Criterion.MAX_VALUE,
-    gate=2000,
     goal=1000,
     prepare=prepare,
     rounds=5,

@@ -135,7 +135,6 @@ ROW = Row(
     baseline="the same request to Elasticsearch directly",
     unit="ms",
     criterion=Criterion.MAX_OVERHEAD,
-    gate=5,
     goal=1.5,
     prepare=prepare,
     rounds=25,

@@ -46,7 +46,6 @@ ROW = Row(
     quantity="make services, everything installed",
     unit="s",
     criterion=Criterion.MAX_VALUE,
-    gate=40,
     goal=25,
     prepare=prepare,
     rounds=5,

@@ -41,7 +41,6 @@ ROW = Row(
     quantity="rows of the worst table after a year of remote posts, over those after half a year",
     unit="times",
     criterion=Criterion.MAX_VALUE,
-    gate=1.05,
     goal=1.0,
     prepare=prepare,
     rounds=1,

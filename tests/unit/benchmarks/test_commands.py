@@ -37,6 +37,12 @@ def test_main_combines_with_other_rows_and_repeats_none() -> None:
     assert sorted(row.name for row in rows) == sorted([*MAIN_ROW_NAMES, "search"])
 
 
+def test_only_the_main_rows_and_growth_and_the_judged_queries_have_gates() -> None:
+    gated_names = {row.name for row in ROWS if row.gate is not None}
+
+    assert gated_names == {*MAIN_ROW_NAMES, "growth", "ndcg", "ndcg_held_out"}
+
+
 def test_no_row_or_group_is_called_main() -> None:
     assert "main" not in {row.group for row in ROWS}
 

@@ -1,22 +1,61 @@
 """An activity may have 1 MiB, and the waiting ones are limited by their bytes, too."""
 
 import json
+import random
+import string
 from functools import partial
 
 import orjson
 import pytest
 
-from benchmarks.activities import build_largest_note
+from benchmarks.activities import build_note
 from common.fediverse.ids import tweet_uri, user_uri
+from common.limits.media import MAX_ALT_LENGTH
 from federation.models import Incoming, Unverified
+from federation.protocol import uris
 from federation.services.inbox import admitting, pool, verifying
 from federation.services.runner import Runner
+from grpc_services.clients.remote_tweets import MAX_FILES, MAX_URL_LENGTH
+from grpc_services.domain.constants import MAX_RECIPIENTS
+from grpc_services.domain.full_texts import MAX_WARNING_LENGTH
 from tests.support.features.federating import tweet_of
 from tests.support.races import run_concurrently
 from tests.support.servers.peers import Person, rsa_key
 
 # The share of one of the 10,000 rows in 256 MB.
 BYTES_PER_ROW = 25_600
+FOUR_BYTE_LETTERS = range(0x20000, 0x2A6D0)
+
+
+def build_largest_note(actor_uri):
+    """Returns a direct message that fills all that the inbox stores, with text that is random.
+
+    Random text keeps PostgreSQL from compressing the row.
+    """
+
+    def url(length: int = MAX_URL_LENGTH) -> str:
+        return (f"{actor_uri}/" + "".join(random.choices(string.ascii_letters, k=length)))[:length]
+
+    def text(length: int) -> str:
+        return "".join(map(chr, random.choices(FOUR_BYTE_LETTERS, k=length)))
+
+    return build_note(actor_uri, "") | {
+        "id": url(),
+        "url": url(),
+        "inReplyTo": url(uris.MAX_URL_BYTES),
+        "content": text(40_000),
+        "contentMap": None,
+        "summary": text(MAX_WARNING_LENGTH),
+        "to": [url() for _ in range(100)],
+        "cc": [url() for _ in range(100)],
+        "tag": [
+            {"type": "Mention", "href": url(), "name": "n" * 64} for _ in range(MAX_RECIPIENTS)
+        ],
+        "attachment": [
+            {"type": "Image", "url": url(uris.MAX_URL_BYTES), "name": text(MAX_ALT_LENGTH)}
+            for _ in range(MAX_FILES)
+        ],
+    }
 
 
 @pytest.fixture

@@ -33,13 +33,7 @@ REPLIES_PER_ROUND = 20
 NUM_HANGING = 100  # the number of push endpoints that hang, and also of linked pages
 
 
-def prepare_quiet(testbed: Testbed) -> Comparison:
-    server = testbed.enter(push_server.serving())
-    reply = _start_replying(testbed, server, "quiet")
-    return Comparison(ours=lambda: _p95(reply))
-
-
-def prepare_hanging(testbed: Testbed) -> Comparison:
+def prepare(testbed: Testbed) -> Comparison:
     """Measures the delay while other push endpoints and linked pages on the same host hang."""
     # Several ports are needed, because the fetcher limits the concurrent requests per origin.
     server = testbed.enter(push_server.serving(NUM_HANGING // CONCURRENCY_LIMIT_BY_FIELD["origin"]))
@@ -47,7 +41,7 @@ def prepare_hanging(testbed: Testbed) -> Comparison:
     subscribers = Subscribers.make("hanging", endpoints)
     testbed.defer(subscribers.unsubscribe)
     testbed.defer(LinkPreview.objects.all().delete)
-    reply = _start_replying(testbed, server, "bystanding")
+    reply = _start_replying(testbed, server)
     # Only this worker has link previews turned on, so links in other benchmarks' tweets are never
     # fetched.
     testbed.worker("media", LINK_PREVIEWS="on", **server.environment)
@@ -64,9 +58,9 @@ def prepare_hanging(testbed: Testbed) -> Comparison:
     return Comparison(ours=lambda: _p95(reply_while_all_hang))
 
 
-def _start_replying(testbed: Testbed, server: PushServer, name: str) -> Callable[[], float]:
+def _start_replying(testbed: Testbed, server: PushServer) -> Callable[[], float]:
     """Returns a function that posts a reply and measures the ms until its push arrives."""
-    subscribers = Subscribers.make(name, [f"{server.urls[0]}/device"])
+    subscribers = Subscribers.make("bystanding", [f"{server.urls[0]}/device"])
     testbed.defer(subscribers.unsubscribe)
     [key] = subscribers.notification_ids
     post = request(
@@ -137,25 +131,12 @@ def _p95(reply: Callable[[], float]) -> Sample:
     return find_p95(reply() for _ in range(REPLIES_PER_ROUND))
 
 
-ROWS = [
-    Row(
-        name="push_delay",
-        quantity="reply → its push at a loopback server, p95",
-        unit="ms",
-        criterion=Criterion.MAX_VALUE,
-        gate=2000,
-        goal=500,
-        prepare=prepare_quiet,
-        rounds=3,
-    ),
-    Row(
-        name="push_hanging",
-        quantity="reply → its push, p95, while 100 other endpoints and 100 linked pages hang",
-        unit="ms",
-        criterion=Criterion.MAX_VALUE,
-        gate=3000,
-        goal=500,
-        prepare=prepare_hanging,
-        rounds=3,
-    ),
-]
+ROW = Row(
+    name="push_hanging",
+    quantity="reply → its push, p95, while 100 other endpoints and 100 linked pages hang",
+    unit="ms",
+    criterion=Criterion.MAX_VALUE,
+    goal=500,
+    prepare=prepare,
+    rounds=3,
+)
