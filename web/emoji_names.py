@@ -1,61 +1,72 @@
-"""Finds emoji by their English names, for the composer."""
+"""Finds emoji by their names, for the composer."""
 
 import re
-import unicodedata
 from functools import cache
+from typing import NamedTuple
 
-from common.text.emoji import PICTOGRAPHS, SEQUENCE
+from common.languages import ENGLISH, current_language
+from common.text.folding import fold
 
-_EMOJI_SELECTOR = "\N{VARIATION SELECTOR-16}"
+_SKIN_TONE_PATTERN = re.compile("[\U0001f3fb-\U0001f3ff]")
+_SEPARATOR_PATTERN = re.compile(r"(?<=\w)\W")  # the sign of "-1" is part of its word
+
+
+class _Name(NamedTuple):
+    emoji: str
+    text: str
+    key: str  # the text as `_normalize` returns it
 
 
 def search_emoji(prefix: str, *, limit: int) -> dict[str, str]:
     """Maps emoji to their names, for names with a word that begins with `prefix`.
 
-    Matches of the first word come first, and then shorter names.
+    The names are those of the page's language, and the English ones. Case and accents are ignored.
+    An exact match comes first, then the matches of the first word, and skin tones come last.
     """
-    prefix = _normalize(prefix)
-    matches = [name for name in _load() if f"_{prefix}" in f"_{name}"] if prefix else []
-    name_by_emoji: dict[str, str] = {}
-    for name in sorted(
-        matches, key=lambda name: ("skin_tone" in name, not name.startswith(prefix))
-    ):
-        name_by_emoji.setdefault(_load()[name], name)
-    return dict(list(name_by_emoji.items())[:limit])
+    if not (key := _normalize(prefix)).strip("_"):
+        return {}
+    languages = dict.fromkeys([current_language().partition("-")[0], ENGLISH])
+    matches = [name for language in languages for name in _list_names(language) if key in name.key]
+    matches.sort(
+        key=lambda name: (
+            bool(_SKIN_TONE_PATTERN.search(name.emoji)),
+            name.key != key,
+            not name.key.startswith(key),
+        )
+    )
+    text_by_emoji: dict[str, str] = {}
+    for name in matches:
+        text_by_emoji.setdefault(name.emoji, name.text)
+    return dict(list(text_by_emoji.items())[:limit])
 
 
 @cache
-def _load() -> dict[str, str]:
-    """Returns emoji by name, the shortest name first.
+def _list_names(language: str) -> list[_Name]:
+    """Returns the names in a language. English includes the short codes, such as `thumbsup`.
 
-    The `rich` package provides flags, sequences and the usual short names. Python's `unicodedata`
-    adds newer emoji.
+    The common emoji have the shortest English names, so those decide the order in any language.
     """
-    from rich._emoji_codes import EMOJI  # imported lazily, to save memory
+    import emoji  # imported lazily, because it reads its data at once
 
-    characters = (chr(code) for first, last in PICTOGRAPHS for code in range(first, last + 1))
-    emoji_by_unicode_name = {
-        unicodedata.name(character, ""): character
-        for character in characters
-        if _is_coloured(character)
-    }
-    emoji_by_name = {
-        _normalize(name): emoji
-        if len(emoji) > 1 or _is_coloured(emoji)
-        else emoji + _EMOJI_SELECTOR
-        for name, emoji in (emoji_by_unicode_name | EMOJI).items()
-        if name and SEQUENCE.fullmatch(emoji)
-    }
-    return dict(sorted(emoji_by_name.items(), key=lambda pair: len(pair[0])))
-
-
-def _is_coloured(character: str) -> bool:
-    """Returns whether the character is drawn as an emoji even without a variation selector.
-
-    Unicode classifies such characters as wide.
-    """
-    return unicodedata.east_asian_width(character) == "W"
+    if language not in emoji.LANGUAGES:
+        return []
+    emoji.config.load_language(language)
+    rows = []
+    for character, data in emoji.EMOJI_DATA.items():
+        if data["status"] != emoji.STATUS["fully_qualified"] or language not in data:
+            continue
+        english_names = [data[ENGLISH], *data.get("alias", ())]
+        if language == ENGLISH:
+            rows += [(name, character, name) for name in english_names]
+        else:
+            rows.append((min(english_names, key=len), character, data[language]))
+    rows.sort(key=lambda row: (len(row[0]), row[0]))
+    return [
+        _Name(character, name.strip(":"), _normalize(name.strip(":")))
+        for _english_name, character, name in rows
+    ]
 
 
-def _normalize(name: str) -> str:
-    return re.sub(r"(?<=.)[ -]", "_", name.lower())
+def _normalize(text: str) -> str:
+    """Folds the text, and puts an underscore before each of its words."""
+    return "_" + _SEPARATOR_PATTERN.sub("_", fold(text))

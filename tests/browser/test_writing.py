@@ -167,8 +167,10 @@ def test_emoji_are_completed_by_key_and_by_touch(open_browser: OpenBrowser) -> N
     text.press("Enter")
     text.press_sequentially(":tada")
     page.get_by_role("option", name="tada").tap()
+    text.press_sequentially(":piñata")
+    page.get_by_role("option", name="pinata").tap()
 
-    expect(text).to_have_value("At 10:10 :D 👍 🎉 ")
+    expect(text).to_have_value("At 10:10 :D 👍 🎉 🪅 ")
 
 
 @pytest.mark.parametrize(("width", "has_scripts"), [(390, True), (390, False), (1280, True)])

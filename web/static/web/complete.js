@@ -5,7 +5,7 @@ import { request } from "./requests.js";
 const MENTION_PATTERN = /(?:^|[^\w@＠#＃/&!$%*\p{sc=Latin}])([@＠][\p{L}\p{N}_][\p{L}\p{N}\p{M}_.@-]{0,49})$/u;
 const HASHTAG_PATTERN = /(?:^|[^\w@＠#＃/&\p{sc=Latin}])([#＃][\p{L}\p{N}_][\p{L}\p{N}\p{M}_]{0,99})$/u;
 // This pattern does not match in a time, a URL or a smiley such as ":D" and ":-)".
-const EMOJI_PATTERN = /(?:^|[^\w:/\p{sc=Latin}])([:：](?:[a-z][\w-]{1,49}|[+-]1|100))$/iu;
+const EMOJI_PATTERN = /(?:^|[^\w:/\p{sc=Latin}])([:：](?:\p{sc=Latin}[\w\p{sc=Latin}-]{1,49}|[+-]1|100))$/iu;
 const WORD_END_PATTERN = /[\p{L}\p{M}\p{N}]$/u;
 const IME_KEY_CODE = 229; // in Safari, only this code identifies the Enter that ends an IME composition
 const DEBOUNCE_MS = 150;

@@ -4,6 +4,7 @@ import re
 
 import pytest
 from django.test import Client
+from pytest_django import Settings
 
 from accounts.models import User
 from accounts.services import block
@@ -122,7 +123,38 @@ def test_emoji_are_found_by_name(alice: User, visit: Visit, typed: str, first: l
     assert len(offered) <= 6
 
 
-@pytest.mark.parametrize("typed", [":", ":humbs", ":<b>"])
+@pytest.mark.parametrize(
+    ("language", "typed", "character", "name"),
+    [
+        ("de", ":daumen", "👍", "daumen hoch"),
+        ("de", ":Fussball", "⚽", "fußball"),
+        ("de", ":thumbsup", "👍", "thumbsup"),
+        ("es", ":pulgar", "👍", "pulgar hacia arriba"),
+        ("es", ":corazon_rojo", "❤️", "corazón rojo"),
+        ("es", ":joy", "😂", "joy"),
+        ("fr", ":étoile", "⭐", "étoile"),
+        ("fr", ":coeur-rouge", "❤️", "cœur rouge"),
+        ("pt-br", ":pipoca", "🍿", "pipoca"),
+        ("nl", ":tada", "🎉", "tada"),  # there are no Dutch names
+    ],
+)
+def test_emoji_are_found_in_the_language_of_the_page_and_in_english(
+    alice: User,
+    visit: Visit,
+    settings: Settings,
+    language: str,
+    typed: str,
+    character: str,
+    name: str,
+) -> None:
+    settings.LANGUAGES = [(language, language), ("en", "English")]
+
+    html = visit(alice).get("/complete", {"text": typed}).text
+
+    assert re.findall(">([^<]+)</span> (.+?)</li>", html)[0] == (character, name)
+
+
+@pytest.mark.parametrize("typed", [":", ":_", ":humbs", ":<b>", ":daumen"])
 def test_other_words_find_no_emoji(alice: User, visit: Visit, typed: str) -> None:
     assert visit(alice).get("/complete", {"text": typed}).text.strip() == ""
 
