@@ -351,7 +351,7 @@ function prepareAll(root) {
   }
 }
 
-// A form's template loads this module, and dialog.js does so for a form in the dialog.
+// A form's template loads this module, and forms.js does so for a form in the dialog.
 startDropping(".composer, form:has(.edited-media)");
 prepareAll(document);
 document.addEventListener("htmx:load", (event) => prepareAll(event.target.parentElement || document));

@@ -1,16 +1,8 @@
 // The dialog, which shows a form above the page. It has an entry in the history, so Back closes it.
 import { gettext } from "./i18n.js";
-import { readReason } from "./reasons.js";
-import { OUTDATED_STATUS, request } from "./requests.js";
-import { toast } from "./toast.js";
-
-const CLOSE_LABEL = gettext("Close");
-const LOADING_HTML = `<div class="bar"><h2 id="dialog-title">${gettext("Loading…")}</h2>
-  <button class="plain" data-close aria-label="${CLOSE_LABEL}"><i class="i close" aria-hidden="true"></i></button></div>
-  <div class="empty"><progress aria-labelledby="dialog-title"></progress></div>`;
 
 const dialog = document.getElementById("dialog");
-let controller = new AbortController();
+export let controller = new AbortController(); // aborts when the dialog closes
 let backNavigation = Promise.resolve();
 export let isGuarded = false;
 
@@ -35,34 +27,11 @@ export function closeDialog() {
 
 export async function showDialog(html) {
   await closeDialog();
+  controller = new AbortController();
   history.pushState({ dialog: true }, "");
   dialog.innerHTML = html;
   dialog.showModal();
   return dialog;
-}
-
-async function openDialog(url) {
-  await showDialog(LOADING_HTML);
-  controller = new AbortController();
-  const { signal } = controller;
-  dialog.setAttribute("aria-busy", "true");
-  // iOS opens its keyboard only for a field that gets the focus during the tap. This field also keeps early keys.
-  const isForText = /^\/compose|^\/@.*\/edit$/.test(new URL(url, location).pathname);
-  const earlyField = isForText && dialog.appendChild(Object.assign(document.createElement("input"), { className: "hidden", ariaLabel: gettext("Loading") }));
-  (earlyField || dialog).focus(); // otherwise a typed space would press the close button
-
-  const composer = import("./composer.js").catch(() => {}); // pages without a composer don't load it
-  const formsLoad = import("./dialog_forms.js").catch(() => {});
-  const response = await request(url, { signal }).catch(() => {});
-  const html = await response?.text().catch(() => {});
-  const forms = await formsLoad;
-  const isReady = forms && (!html?.includes('class="counter"') || (await composer));
-  if (signal.aborted) return;
-  if (html && isReady && response.ok && !response.redirected) return forms.fill(html, earlyField);
-  await closeDialog();
-  if (html === undefined) return toast(gettext("You seem to be offline. Try again."), { role: "alert" });
-  if (response.ok || response.status === 401 || response.status === OUTDATED_STATUS) return location.assign(url);
-  toast(readReason(response), { role: "alert" });
 }
 
 // A thread changes the URL without loading a page, so Back and Forward may have to load it.
@@ -70,12 +39,6 @@ function followUrl() {
   const form = document.querySelector("main [name=opened]")?.form;
   if (form?.getAttribute("action") === location.pathname.match(/^\/drafts\/\d+$/)?.[0]) return;
   import("./next_part.js").then(({ saveAndReload }) => saveAndReload(form), () => location.reload());
-}
-
-function urlOf(opener) {
-  const { compose, composeQuote } = opener.dataset;
-  if (composeQuote) return `/compose?quote=${composeQuote}`;
-  return compose ? `/compose?reply=${compose}` : opener.href;
 }
 
 export function startDialog() {
@@ -94,10 +57,5 @@ export function startDialog() {
       event.preventDefault();
       if (event.target.closest("[data-cancel]") || mayClose()) closeDialog();
     }
-    const opener = event.target.closest("[data-dialog], [data-compose], [data-compose-quote]");
-    if (!opener || !document.body.dataset.visitor || !window.htmx || location.pathname === "/compose") return;
-    event.preventDefault();
-    opener.closest("details.menu")?.querySelector("summary").focus(); // the focus returns there
-    openDialog(urlOf(opener));
   });
 }

@@ -1,7 +1,7 @@
 // The connection to live updates. Each page has one, which resumes after an interruption.
 import { pageHeaders, request } from "./requests.js";
-import { replyTopics } from "./threads.js";
-import { fetchUnreadCount, handlers, startUpdates, topic, topics, watchedIds } from "./updates.js";
+import { replyTopics, topic, topics } from "./topics.js";
+import { fetchUnreadCount, handlers, startUpdates, watchedIds } from "./updates.js";
 
 const MIN_BACKOFF_MS = 1000;
 const MAX_BACKOFF_MS = 30000;

@@ -3,7 +3,7 @@
 import { gettext, ngettext } from "./i18n.js";
 import { conversation } from "./threads.js";
 import { toast } from "./toast.js";
-import { topic, topics } from "./updates.js";
+import { topic, topics } from "./topics.js";
 
 const MAX_PLACED_REPLIES = 20; // more new replies reload the whole thread
 const OWN_TWEET_DELAY_MS = 3000; // gives the composer time to show its tweet

@@ -2,11 +2,10 @@
 // and a tweet that is gone leaves its place empty.
 import { gettext } from "./i18n.js";
 import { request } from "./requests.js";
+import { topic } from "./topics.js";
 
 const MAX_WATCHED_TWEETS = 100;
 
-export const topic = () => document.querySelector("[data-live]")?.dataset.live;
-export const topics = () => [topic(), document.querySelector("[data-live]")?.dataset.alsoLive].filter(Boolean);
 const tweetsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"]`);
 
 export function watchedIds() {
