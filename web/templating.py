@@ -30,6 +30,7 @@ from web.display import gallery
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.display.content import external_link, render_content, render_text, render_unlinked
+from web.links import url
 from web.page_languages import is_machine_translated
 from web.pages.field_errors import describe_problem
 from web.scripts import load_module, render_catalogue
@@ -72,7 +73,7 @@ def environment(**options: Any) -> Environment:
     """Builds the environment of the active language. Django's backend turns escaping on.
 
     A missing field of a tweet or user renders as an empty string. Jinja2 applies filters to
-    constants when it compiles a template, so static URLs and most icons take no time to render.
+    constants when it compiles a template, so most URLs and icons take no time to render.
     """
     jinja = _Environment(**options | {"undefined": ChainableUndefined, "extensions": [_JoinLines]})
     jinja.globals["is_machine_translated"] = is_machine_translated(current_language())
@@ -123,6 +124,7 @@ def environment(**options: Any) -> Environment:
         "undescribed_label": gallery.undescribed_label,
         "warning": translated_warning,
         "unlinked": render_unlinked,
+        "url": url,
     }
     jinja.globals["limits"] = media
     # These macros are globals, because importing them in templates would take 2% of a page's time.

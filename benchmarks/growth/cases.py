@@ -127,5 +127,5 @@ def _list_routes(
                 yield "GET", route
         elif view := getattr(pattern.callback, "view_class", None):
             yield from ((method, route) for method in _METHODS if hasattr(view, method.lower()))
-        elif route not in ACTIONS and not route.endswith("/"):
+        elif pattern.name not in {action.name for action in ACTIONS} and not route.endswith("/"):
             yield "GET", route

@@ -110,7 +110,7 @@ def test_no_page_or_refusal_has_a_latin_word(
         setattr(settings, name, value)
     use_site(alice, bob, carol, drain)
     paths = [fill(route, bob) for route in ROUTES if not route.startswith("oauth/")]
-    paths += [f"/{route}" for route in urls.FEDERATING_FORMS]
+    paths += [f"/{route.pattern}" for route in urls.FEDERATING_FORMS]
 
     words, opened_paths = {}, set()
     for browser in (Client(), visit(alice)):
