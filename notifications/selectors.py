@@ -6,7 +6,7 @@ from typing import NamedTuple
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from common.database.index_order import newest_of
-from common.database.queries import fetch
+from common.database.queries import IN_IDS, fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values
 from grpc_services.clients.accounts import Pair
@@ -61,17 +61,14 @@ WHERE stored.kind IN ('quote', 'edited', 'poll', 'follow_accepted')
 """
 
 # Unread direct messages are counted on each read, because the inbox stores no counter for them.
-_UNREAD_SQL = """
+_UNREAD_SQL = f"""
 SELECT user_id, num_unread, CASE WHEN num_unread = 0 THEN 0 ELSE (
     SELECT count(*) FROM notifications_notification
     WHERE user_id = inbox.user_id AND id > inbox.read_up_to
         AND chat_id > 0 AND NOT marked_read AND state = 0
 ) END
-FROM notifications_inbox inbox WHERE user_id = ANY(%(ids)s)
-"""
-_POSITIONS_SQL = (
-    "SELECT read_up_to, cleared_up_to FROM notifications_inbox WHERE user_id = %(user_id)s"
-)
+FROM notifications_inbox inbox WHERE user_id {IN_IDS}
+"""  # noqa: S608 no user input
 
 # The columns of a `Key`.
 _KEY_COLUMNS = ("user_id", "kind", "group__subject_id", "actor_id")
@@ -239,7 +236,7 @@ def find_read_up_to(user_ids: Collection[int]) -> dict[int, int]:
 
 
 def get_read_positions(user_id: int) -> ReadPositions:
-    rows = fetch("notifications", _POSITIONS_SQL, user_id=user_id)
+    rows = Inbox.objects.filter(user_id=user_id).values_list(*ReadPositions._fields)
     return ReadPositions(*rows[0]) if rows else ReadPositions()
 
 

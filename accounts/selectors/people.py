@@ -24,17 +24,12 @@ from accounts.selectors.users import (
     get_users,
 )
 from common.database.index_order import newest_of
-from common.database.queries import fetch
 from common.errors import NotFound
 from common.http.pagination import Page, cut_page
 from common.ids import created_at
 from grpc_services.clients.accounts import Relation, User
 
 MAX_COUNTED_REQUESTS = 100
-
-_NOTE_SQL = (
-    "SELECT text FROM accounts_note WHERE user_id = %(user_id)s AND target_id = %(target_id)s"
-)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,8 +71,8 @@ def get_profile(
     )
     if viewer_id is None:
         return person
-    notes = fetch("accounts", _NOTE_SQL, user_id=viewer_id, target_id=person.user.id)
-    return replace(person, note=notes[0][0] if notes else "")
+    note = Note.objects.filter(user_id=viewer_id, target_id=person.user.id).first()
+    return replace(person, note=note.text if note else "")
 
 
 def get_people(

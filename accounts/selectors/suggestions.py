@@ -16,7 +16,7 @@ from accounts.selectors.relations.domain_blocks import has_remote_people
 from accounts.selectors.relations.viewer import get_relations
 from accounts.selectors.users import get_users
 from common.caching import once_a_minute
-from common.database.queries import fetch
+from common.database.queries import SELECT_IDS, fetch
 from common.database.transactions import alias, execute
 from common.ids import first_id_at
 from grpc_services.clients.accounts import Relation, User
@@ -58,10 +58,10 @@ SELECT following_id FROM (
 GROUP BY following_id {having} ORDER BY count(*) DESC, following_id LIMIT %s
 """
 _ONLY_LOCAL_SQL = "HAVING (SELECT handle FROM accounts_user WHERE id = following_id) IS NULL"
-_REMOTE_IDS_SQL = """
-WITH candidate (user_id) AS (SELECT unnest(%(ids)s)) SELECT user_id FROM candidate
+_REMOTE_IDS_SQL = f"""
+WITH candidate (user_id) AS ({SELECT_IDS}) SELECT user_id FROM candidate
 WHERE (SELECT handle FROM accounts_user WHERE id = user_id) IS NOT NULL
-"""
+"""  # noqa: S608 no user input
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

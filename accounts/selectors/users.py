@@ -11,7 +11,7 @@ from accounts import models, permissions
 from accounts.models import FormerUsername
 from accounts.profiles import load_fields
 from accounts.usernames import is_username
-from common.database.queries import fetch, find_row
+from common.database.queries import IN_IDS, fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values, now_us
 from common.errors import no_such
@@ -23,10 +23,9 @@ from grpc_services.clients.accounts import HiddenUsers, User
 
 # Apart from the last one, the public columns have the names of the `User` dataclass's fields.
 _PUBLIC_COLUMNS = (*(field.name for field in fields(User)), "handle")
-_ACTIVE_SQL = f"SELECT {', '.join(_PUBLIC_COLUMNS)} FROM accounts_user WHERE suspended_at IS NULL"  # noqa: S608 no user input
-_BY_IDS_SQL = f"{_ACTIVE_SQL} AND id = ANY(%(ids)s)"
-_BY_NAME_SQL = f"{_ACTIVE_SQL} AND lower(username) = %(name)s"
-_BY_HANDLE_SQL = f"{_ACTIVE_SQL} AND handle IS NOT NULL AND lower(handle) = %(name)s"
+_BY_IDS_SQL = f"""
+SELECT {", ".join(_PUBLIC_COLUMNS)} FROM accounts_user WHERE suspended_at IS NULL AND id {IN_IDS}
+"""  # noqa: S608 no user input
 # These apply to a user who has no row of preferences.
 _DEFAULT_PREFERENCES = {
     field.name: field.get_default()
@@ -72,7 +71,7 @@ def as_public_user(row: models.User) -> User:
 
 def get_account(user_id: int) -> models.User:
     """Returns the viewer's own row. Raises `Unauthenticated` if it is deleted or suspended."""
-    row = find_row(models.User, user_id)
+    row: models.User | None = models.User.objects.filter(id=user_id).first()
     permissions.use_account.check(row)
     assert row is not None  # the permission check has raised otherwise
     return row
@@ -109,10 +108,9 @@ def find_user_named(username: str) -> User | None:
     """Finds a local user by a present or former username, or a remote person by handle."""
     if not is_username(username) and not is_handle(username):
         return None
-    statement = _BY_HANDLE_SQL if "@" in username else _BY_NAME_SQL
     name = username.lower()
-    for row in fetch("accounts", statement, name=name):
-        return _user_from_row(row)
+    if active_users := _read_named([name])[0]:
+        return active_users[0]
     owner_id = find_former_owners([name]).get(name)
     return find_user(owner_id) if owner_id else None
 

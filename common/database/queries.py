@@ -1,5 +1,7 @@
 """Prepared statements, whose SQL is built and planned once instead of for each request.
 
+Most reads use the ORM instead. docs/decisions/queries.md says which ones are prepared.
+
     @cache
     def _select_pins() -> str:
         return to_sql(Pin.objects.filter(user_id=Param("user_id")).values("tweet_id"))
@@ -10,21 +12,25 @@ PostgreSQL uses one plan for all values, so a statement must suit one index: see
 `common.database.index_order`. The benchmark `growth` checks that.
 """
 
-import re
 from datetime import UTC, datetime
-from functools import cache, lru_cache
+from functools import lru_cache
 from typing import Any
 
-import orjson
 from django.db import connections
-from django.db.models import BigIntegerField, Expression, JSONField, Model, QuerySet
+from django.db.models import BigIntegerField, Expression, QuerySet
 
 from common.database.transactions import alias
 
 # Separates the statements of one query, which only PostgreSQL can run.
 NEXT_STATEMENT = ";\n"
 
-_ANY_PATTERN = re.compile(r"= ANY\((%\(\w+\)s)\)")
+# A statement uses the list `ids` through these two constants: `WHERE id {IN_IDS}`, or, if the list
+# is never empty, `WITH person (id) AS ({SELECT_IDS})`.
+IN_IDS = "= ANY(%(ids)s)"
+SELECT_IDS = "SELECT unnest(%(ids)s)"
+# SQLite has no arrays, and gets the list as JSON.
+_SELECT_IDS_ON_SQLITE = "SELECT value FROM json_each(%(ids)s)"
+_IN_IDS_ON_SQLITE = f"IN ({_SELECT_IDS_ON_SQLITE})"
 
 
 class PreparedStatement(str):
@@ -56,11 +62,7 @@ def to_sql(rows: QuerySet[Any, Any]) -> str:
 def fetch(
     service: str, statement: str, **values: int | str | bytes | datetime | list[int]
 ) -> list[tuple[Any, ...]]:
-    """Returns the rows of a statement with parameters such as `%(user_id)s`.
-
-    Any list can be used in `= ANY(%(ids)s)`. A non-empty list can also be used in `SELECT
-    unnest(%(ids)s)`.
-    """
+    """Returns the rows of a statement with parameters such as `%(user_id)s`."""
     connection = connections[alias(service)]
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
@@ -74,34 +76,12 @@ def fetch(
         return [tuple(map(_with_zone, row)) for row in cursor.fetchall()]
 
 
-def find_row[Row: Model](model: type[Row], key: int) -> Row | None:
-    """Reads a row by its primary key. Fields must be numbers, booleans, strings, times or JSON."""
-    service = model._meta.app_label
-    statement, columns = _select_row(model)
-    rows = fetch(service, statement, key=key)
-    if not rows:
-        return None
-    values = [
-        orjson.loads(value) if isinstance(value, str) and isinstance(field, JSONField) else value
-        for field, value in zip(model._meta.concrete_fields, rows[0], strict=True)
-    ]
-    return model.from_db(alias(service), columns, values)
-
-
-@cache
-def _select_row(model: type[Model]) -> tuple[str, list[str]]:
-    columns = [field.attname for field in model._meta.concrete_fields]
-    return to_sql(model._default_manager.filter(pk=Param("key")).values_list(*columns)), columns
-
-
 _as_prepared_statement = lru_cache(256)(PreparedStatement)
 
 
 @lru_cache(256)
 def _for_sqlite(statement: str) -> str:
-    """Rewrites the statement for SQLite, which has no arrays and gets lists as JSON."""
-    statement = _ANY_PATTERN.sub(r"IN (SELECT unnest(\1))", statement)
-    return statement.replace("SELECT unnest(", "SELECT value FROM json_each(")
+    return statement.replace(IN_IDS, _IN_IDS_ON_SQLITE).replace(SELECT_IDS, _SELECT_IDS_ON_SQLITE)
 
 
 def _with_zone(value: object) -> object:

@@ -3,25 +3,17 @@
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from itertools import batched, chain
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from django.conf import settings
 from django.db.models import Count, Value
 from django.db.models.functions import StrIndex, Substr
 
-from common.database.queries import fetch
-from common.database.transactions import execute_with_values
 from federation import permissions
 from federation.models import Actor, DomainRule, Follower, SentFollow, Severity
 from federation.protocol import uris
 
 _BATCH_SIZE = 5000  # SQLite limits the values in a statement
-_MAX_PREPARED_DOMAINS = 4
-# Each request of a flood runs this query. The ORM would take several times as long.
-_RULES_SQL = """
-SELECT domain, severity, is_allowed, reject_media, reject_reports FROM federation_domainrule
-WHERE domain IN ({rows})
-"""
 
 
 class Policy(NamedTuple):
@@ -41,24 +33,16 @@ class _Rule(NamedTuple):
 def get_policies(hosts: Iterable[str]) -> dict[str, Policy]:
     domains_by_host = {host: uris.list_domains(host) for host in hosts}
     all_domains = {domain for domains in domains_by_host.values() for domain in domains}
+    rows = DomainRule.objects.values_list("domain", *_Rule._fields)
     rules = {
         domain: _Rule(*columns)
         for batch in batched(all_domains, _BATCH_SIZE)
-        for domain, *columns in _read_rules(batch)
+        for domain, *columns in rows.filter(domain__in=batch)
     }
     return {
         host: _combine([rules[domain] for domain in domains if domain in rules])
         for host, domains in domains_by_host.items()
     }
-
-
-def _read_rules(domains: Sequence[str]) -> list[tuple[Any, ...]]:
-    """Uses a prepared statement for the few domains of one host."""
-    if len(domains) > _MAX_PREPARED_DOMAINS:
-        return execute_with_values("federation", _RULES_SQL, [(domain,) for domain in domains])
-    values = {f"domain_{number}": domain for number, domain in enumerate(domains)}
-    statement = _RULES_SQL.format(rows=", ".join(f"%({name})s" for name in values))
-    return fetch("federation", statement, **values)
 
 
 def may_talk_to(*hosts: str) -> bool:
@@ -89,7 +73,7 @@ def _combine(rules: Sequence[_Rule]) -> Policy:
         is_allowed=any(rule.is_allowed for rule in rules),
         is_suspended=severity == Severity.SUSPEND,
     )
-    return Policy(may_talk, severity, bool(reject_media), bool(reject_reports))
+    return Policy(may_talk, severity, reject_media, reject_reports)
 
 
 def count_follows(domains: Collection[str]) -> dict[str, int]:

@@ -6,7 +6,7 @@ whether the lane is empty. So no row is left without a lane. Both lock in the or
 
 import hashlib
 import time
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -16,11 +16,9 @@ from django.db.models.expressions import Combinable
 from django.db.models.functions import Coalesce, Greatest
 from django.utils import timezone
 
-from common.database.queries import fetch
 from common.database.transactions import alias, atomic, execute
 from common.ids import new_id
 from federation.models import Job, Lane, Waiting
-from federation.selectors.rows import find_first
 from messaging.watches import Now
 
 LEASE_DURATION = timedelta(seconds=20)
@@ -35,19 +33,6 @@ WHERE federation_lane.due_at > excluded.due_at
 """
 _INSERT_SQL = "INSERT INTO federation_lane (id, job, host, due_at) VALUES (%s, %s, %s, %s)"
 _INSERT_ROW_SQL = "INSERT INTO {table} ({columns}) VALUES ({values}) ON CONFLICT DO NOTHING"
-# On a quiet site, each activity has its lane to itself. The ORM would take several times as long.
-_END_LEASES_SQL = """
-UPDATE federation_lane SET owner = NULL, leased_until = NULL WHERE id IN (
-    SELECT id FROM federation_lane WHERE id = ANY(%(ids)s) AND owner = %(owner)s ORDER BY id {lock}
-) RETURNING id
-"""
-_DELETE_EMPTY_SQL = """
-DELETE FROM federation_lane WHERE id = ANY(%(ids)s) AND (
-    SELECT id FROM {table} WHERE lane_id BETWEEN federation_lane.id AND federation_lane.id
-    ORDER BY lane_id, id LIMIT 1
-) IS NULL RETURNING id
-"""
-_IS_FREE = "job = %(job)s AND due_at <= %(now)s AND COALESCE(leased_until, %(now)s) <= %(now)s"
 
 
 def lane_of(job: Job, host: str, number: int = 0) -> Lane:
@@ -119,10 +104,10 @@ class Leases:
             self._renew()
         now = timezone.now()
         room = self._limit - len(self.lanes)
-        # Check first, because on SQLite even an empty transaction blocks all other writers.
-        if not room or not find_first(Lane, _IS_FREE, job=self._job.value, now=now):
-            return
         free_lanes = select_due(self._job, now).exclude(leased_until__gt=now)
+        # Check first, because on SQLite even an empty transaction blocks all other writers.
+        if not room or not free_lanes.exists():
+            return
         with atomic("federation"):
             lanes = {
                 lane.id: lane for lane in free_lanes.select_for_update(skip_locked=True)[:room]
@@ -149,21 +134,6 @@ class Leases:
             lanes.update(
                 owner=None, leased_until=None, due_at=Greatest(Coalesce(not_before, now), now)
             )
-        self._forget(lane_ids)
-
-    def release_waiting(self, lane_ids: Sequence[int], model: type[Waiting]) -> None:
-        """Deletes the empty lanes. Each other one is due again with its earliest row."""
-        has_row_locks = connections[alias("federation")].vendor == "postgresql"
-        end_leases = _END_LEASES_SQL.format(lock="FOR UPDATE" if has_row_locks else "")
-        delete_empty = _DELETE_EMPTY_SQL.format(table=model._meta.db_table)
-        with atomic("federation"):
-            ids = [
-                id for (id,) in fetch("federation", end_leases, ids=[*lane_ids], owner=self._owner)
-            ]
-            empty_ids = {id for (id,) in fetch("federation", delete_empty, ids=ids)}
-            for id in set(ids) - empty_ids:
-                if row := find_first(model, "lane_id = %(id)s ORDER BY due_at", id=id):
-                    Lane.objects.filter(id=id).update(due_at=max(row.due_at, timezone.now()))
         self._forget(lane_ids)
 
     def _renew(self) -> None:

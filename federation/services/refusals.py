@@ -6,17 +6,15 @@ from itertools import batched
 from django.db import connections
 from django.utils import timezone
 
-from common.database.queries import fetch
 from common.database.transactions import alias, execute
 from common.observability.metrics import FEDERATION_ACTIVITIES
-from federation.models import Refusal
+from federation.models import Actor, Refusal
 
 # Anybody can make up a host's name. An unknown host is named only while the table is small, and
 # only if the site could not use its key, which is how two servers usually fail to meet.
 _FETCH_REASONS = ("bad_actor", "failed", "fetch_refused", "wrong_media_type")
 _MAX_ROWS = 5000
 _BATCH_SIZE = 500
-_KNOWN_HOST_SQL = "SELECT 1 FROM federation_actor WHERE host = %(host)s LIMIT 1"
 _COUNT_SQL = """
 INSERT INTO federation_refusal (host, reason, count, last_at) VALUES {rows}
 ON CONFLICT (host, reason)
@@ -27,7 +25,7 @@ DO UPDATE SET count = federation_refusal.count + excluded.count, last_at = exclu
 def count(host: str, reason: str) -> None:
     """Counts an activity from the host that the site has dropped."""
     FEDERATION_ACTIVITIES.labels(reason).inc()
-    is_named = fetch("federation", _KNOWN_HOST_SQL, host=host) or (
+    is_named = Actor.objects.filter(host=host).exists() or (
         reason in _FETCH_REASONS and Refusal.objects.all()[:_MAX_ROWS].count() < _MAX_ROWS
     )
     add_counts({host if is_named else "": 1}, reason)

@@ -8,30 +8,23 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
+from django.db.models import OuterRef, Subquery
 from django.utils import timezone
 
 from common.errors import OUTAGES, Unavailable
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from common.outgoing import client as outgoing
 from federation.errors import Dropped, Postponed
-from federation.models import Job, Waiting
-from federation.selectors.rows import find_all
+from federation.models import Job, Lane, Waiting
 from federation.services import batching, refusals
 from federation.services.fetching import Fetcher, Task
-from federation.services.lanes import Leases
+from federation.services.lanes import Leases, first_row_id
 
 log = logging.getLogger(__name__)
 
 
 _WAIT_SECONDS = 0.1  # how long it waits for a response before it looks for new work
 _OUTAGE_PAUSE = timedelta(seconds=5)
-# `common.database.index_order` explains why the condition is a range.
-_NEXT_IN_LANES = """id IN (
-    WITH lane (id) AS (SELECT unnest(%(ids)s)) SELECT (
-        SELECT id FROM {table} WHERE lane_id BETWEEN lane.id AND lane.id AND due_at <= %(now)s
-        ORDER BY lane_id, id LIMIT 1
-    ) FROM lane
-)"""
 
 
 class PostponedUntil(Postponed):
@@ -98,13 +91,16 @@ class Runner[Row: Waiting]:
         yield from batching.call(self._release, lane_id)
 
     def _find_next(self, lane_ids: Sequence[int]) -> list[Row | None]:
-        condition = _NEXT_IN_LANES.format(table=self._work.model._meta.db_table)
-        rows = find_all(self._work.model, condition, ids=[*lane_ids], now=timezone.now())
-        by_lane = {row.lane_id: row for row in rows}
+        first_id = first_row_id(self._rows.filter(due_at__lte=timezone.now()))
+        # As a subquery, these ids could make PostgreSQL read the whole table.
+        ids = list(Lane.objects.filter(id__in=lane_ids).values_list(first_id, flat=True))
+        by_lane = {row.lane_id: row for row in self._rows.filter(id__in=ids)}
         return [by_lane.get(id) for id in lane_ids]
 
     def _release(self, lane_ids: Sequence[int]) -> Sequence[int]:
-        self._leases.release_waiting(lane_ids, self._work.model)
+        in_lane = self._rows.filter(lane_id=OuterRef("id"))
+        earliest_due_at = Subquery(in_lane.order_by("due_at").values("due_at")[:1])
+        self._leases.release(lane_ids, rows=self._rows, not_before=earliest_due_at)
         return lane_ids
 
     def _handle(self, row: Row) -> Task[None]:

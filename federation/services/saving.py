@@ -6,22 +6,17 @@ The relay and the workers then also get their events in batches, which costs the
 from collections.abc import Sequence
 from contextlib import suppress
 
-from common.database.single_rows import execute_prepared
+from django.db.models import Q
+
 from common.errors import ServiceError
 from federation.errors import REFUSALS, Dropped
+from federation.models import Withdrawal
 from federation.services import batching
 from federation.services.fetching import Task
 from grpc_services.clients import remote_tweets
 from grpc_services.clients.remote_tweets import RemotePost
 
 DELETED_VERSION = 2**63 - 1  # of the `Withdrawal` of a deleted post
-# Each arriving post runs this query. The ORM would take several times as long.
-_WITHDRAWALS_SQL = """
-WITH post (actor_id, uri) AS ({rows})
-SELECT actor_id, uri, (
-    SELECT version FROM federation_withdrawal WHERE actor_id = post.actor_id AND uri = post.uri
-) FROM post
-"""
 
 
 def save(post: RemotePost) -> Task[int]:
@@ -55,11 +50,14 @@ def _drop_withdrawn(posts: Sequence[RemotePost]) -> list[RemotePost]:
 
     It also runs after saving, because another worker's `Delete` may have just missed the copy.
     """
-    keys = [(post.user_id, post.uri) for post in posts]
-    rows = execute_prepared("federation", _WITHDRAWALS_SQL, keys)
-    versions = {(user_id, uri): version or 0 for user_id, uri, version in rows}
+    if not posts:
+        return []
+    is_of_post = Q(*(Q(actor=post.user_id, uri=post.uri) for post in posts), _connector=Q.OR)
+    versions = {
+        (row.actor_id, row.uri): row.version for row in Withdrawal.objects.filter(is_of_post)
+    }
     for (user_id, uri), version in versions.items():
         if version == DELETED_VERSION:
             with suppress(*REFUSALS):  # the stored post is somebody else's
                 remote_tweets.delete_tweet(uri, user_id=user_id)
-    return [post for post in posts if post.version >= versions[post.user_id, post.uri]]
+    return [post for post in posts if post.version >= versions.get((post.user_id, post.uri), 0)]

@@ -6,7 +6,6 @@ from contextlib import suppress
 from django.conf import settings
 from django.core.management.base import CommandError
 
-from common.database.queries import find_row
 from common.errors import OUTAGES
 from federation.models import DomainRule, SiteState
 
@@ -55,7 +54,7 @@ def is_active() -> bool:
     """Returns whether this process may speak for the site."""
     if not settings.FEDERATES or not _SITE_URL.fullmatch(settings.SITE_URL):
         return False
-    state = find_row(SiteState, SiteState.ID) or _get_state()
+    state = _get_state()
     return not state.is_paused and state.url == settings.SITE_URL
 
 

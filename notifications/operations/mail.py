@@ -1,6 +1,5 @@
 """The choice of mail about unread notifications."""
 
-from common.database.queries import find_row
 from common.tokens.unsubscribe_links import read_unsubscribe_link
 from hydration.shapes import Json
 from notifications.models import MailSetting
@@ -41,5 +40,5 @@ def stop_mail(caller: NoToken, link: str) -> None:
 
 
 def _serialize(user_id: int) -> Json:
-    setting = find_row(MailSetting, user_id) or MailSetting()
+    setting = MailSetting.objects.filter(user_id=user_id).first() or MailSetting()
     return {**setting.choices, "refusal": mail_settings.find_refusal(user_id)}

@@ -10,7 +10,7 @@ from functools import partial
 
 from django.utils import timezone
 
-from common.database.single_rows import execute_prepared
+from common.database.transactions import execute_with_values
 from common.ids import MAX_ID
 from grpc_services.clients import tweets
 from grpc_services.clients.accounts import Pair
@@ -89,6 +89,6 @@ def recheck_bells_between(pairs: Collection[Pair]) -> None:
     """Queues a refresh after a follow ends or begins, because some tweets are for followers."""
     slices = [
         NotificationsSliced(user_id=user_id, actor_id=actor_id, at=timezone.now())
-        for user_id, actor_id in execute_prepared("notifications", _RUNG_PAIRS_SQL, pairs)
+        for user_id, actor_id in execute_with_values("notifications", _RUNG_PAIRS_SQL, pairs)
     ]
     publish_alone(*slices, service="notifications")

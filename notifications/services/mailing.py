@@ -8,7 +8,6 @@ from django.db.models import Q
 from django.utils import timezone
 
 from common.database.leasing import lease_one
-from common.database.queries import find_row
 from common.database.transactions import atomic
 from common.errors import TooMany
 from common.fediverse.handles import is_handle
@@ -42,7 +41,7 @@ def mail_unread() -> None:
 def _check_user(setting: MailSetting) -> None:
     user_id, now = setting.user_id, timezone.now()
     row = MailSetting.objects.filter(user_id=user_id)
-    inbox = find_row(Inbox, user_id) or Inbox(user_id=user_id)
+    inbox = Inbox.objects.filter(user_id=user_id).first() or Inbox(user_id=user_id)
     batches = [
         _list_unread(setting, inbox, name) for name, is_on in setting.choices.items() if is_on
     ]

@@ -4,13 +4,12 @@ from typing import Any
 
 from django.utils import timezone
 
-from common.database.queries import find_row
 from common.times import format_time
 from grpc_services.clients.own_data import check_password
 from hydration.shapes import Json
 from operations.declaring import SignedIn, operation
 from tweets.models import AutoDeletion
-from tweets.selectors.auto_deletion import preview
+from tweets.selectors.auto_deletion import find_start, preview
 from tweets.serializers import auto_deletion as serializers
 from tweets.services import auto_deletion
 
@@ -29,16 +28,16 @@ _EXAMPLE = {
 )
 def get_auto_deletion(caller: SignedIn) -> Json:
     """Get my rule for deleting old tweets."""
-    return _serialize(find_row(AutoDeletion, caller.viewer_id))
+    return _serialize(AutoDeletion.objects.filter(user_id=caller.viewer_id).first())
 
 
 @operation("GET", internal=True, is_counted=False)
 def get_deletion_start(caller: SignedIn) -> Json:
     """Returns when the caller's rule begins to delete, if that is still ahead."""
-    rule = find_row(AutoDeletion, caller.viewer_id)
-    if rule is None or rule.starts_at <= timezone.now():
+    starts_at = find_start(caller.viewer_id)
+    if starts_at is None or starts_at <= timezone.now():
         return {"starts_at": None}
-    return {"starts_at": format_time(rule.starts_at)}
+    return {"starts_at": format_time(starts_at)}
 
 
 @operation(

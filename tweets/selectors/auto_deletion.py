@@ -7,17 +7,26 @@ from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.utils import timezone
 
 from common.database.index_order import oldest_of
+from common.database.queries import fetch
 from common.ids import EPOCH, first_id_at
 from grpc_services.clients.tweets import MENTIONED
 from tweets.models import AutoDeletion, Bookmark, OpenPoll, Pin, Tweet
 
 MAX_PREVIEW_ROWS = 50_000
+# The home page runs this query.
+_START_SQL = "SELECT starts_at FROM tweets_autodeletion WHERE user_id = %(user_id)s"
 
 
 class Preview(NamedTuple):
     num_tweets: int
     num_reposts: int
     is_more: bool  # the user has further old entries, which were not counted
+
+
+def find_start(user_id: int) -> datetime | None:
+    """Returns when the user's rule begins to delete, or None if the user has no rule."""
+    rows = fetch("tweets", _START_SQL, user_id=user_id)
+    return rows[0][0] if rows else None
 
 
 def select_old(rule: AutoDeletion) -> QuerySet[Tweet]:

@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import fields, replace
 from typing import Any, NamedTuple
 
-from common.database.queries import fetch
+from common.database.queries import IN_IDS, fetch
 from common.database.transactions import execute_with_values
 from common.errors import no_such
 from grpc_services.clients import media, polls
@@ -186,7 +186,7 @@ _FLAGS = tuple(
 # execute it.
 _COLUMNS = ", ".join(["repost_of_id", *_STORED_FIELDS, *_COMPUTED_COLUMNS.values()])
 _SELECT_SQL = " ".join(["SELECT", _COLUMNS, "FROM tweets_tweet tweet WHERE "])
-_BY_IDS_SQL = _SELECT_SQL + "id = ANY(%(ids)s)"
+_BY_IDS_SQL = _SELECT_SQL + f"id {IN_IDS}"
 _AFTER_ID_SQL = (
     _SELECT_SQL + "repost_of_id IS NULL AND id > %(after_id)s ORDER BY id LIMIT %(limit)s"
 )

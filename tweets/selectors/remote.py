@@ -2,13 +2,10 @@
 
 from collections.abc import Collection
 
-from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values
 from grpc_services.clients.remote_tweets import KnownPost
 from tweets.models import RemoteTweet
 
-# Each arriving post runs this query. The ORM would take several times as long.
-_BY_URIS_SQL = "SELECT id, uri, user_id, version FROM tweets_remotetweet WHERE uri IN ({rows})"
 _WITH_CONTENT_SQL = """
 WITH person (id) AS ({rows}) SELECT id FROM person WHERE COALESCE(
     (SELECT 1 FROM tweets_tweet WHERE user_id = person.id LIMIT 1),
@@ -21,7 +18,7 @@ WITH person (id) AS ({rows}) SELECT id FROM person WHERE COALESCE(
 
 
 def find_by_uris(uris: Collection[str]) -> list[KnownPost]:
-    rows = execute_prepared("tweets", _BY_URIS_SQL, [(uri,) for uri in uris])
+    rows = RemoteTweet.objects.filter(uri__in=uris).values_list(*KnownPost._fields)
     return list(map(KnownPost._make, rows))
 
 

@@ -12,7 +12,7 @@ from django.db import connections
 from django.db.models import F
 
 from common.database.index_order import by_index
-from common.database.queries import Param, fetch
+from common.database.queries import IN_IDS, SELECT_IDS, Param, fetch
 from common.database.transactions import alias
 from common.ids import MAX_ID
 from tweets.models import Gap, Tweet
@@ -44,24 +44,22 @@ SELECT id FROM tweets_tweet WHERE parent_id = parent.id AND {rest} LIMIT (SELECT
 """
 _OLDEST_SQL = _FIRST_REPLIES_SQL.format(rest="id > %(key)s ORDER BY id")
 _NEWEST_SQL = _FIRST_REPLIES_SQL.format(rest="id < %(key)s ORDER BY id DESC")
-_OF_PARENTS_SQL = (
-    "WITH parent (id) AS (SELECT unnest(%(ids)s)) SELECT reply.id, parent.id FROM parent"
-)
+_OF_PARENTS_SQL = f"WITH parent (id) AS ({SELECT_IDS}) SELECT reply.id, parent.id FROM parent"  # noqa: S608
 # SQLite has no lateral joins.
 _REPLIES_SQL = {
     "postgresql": _OF_PARENTS_SQL + ", LATERAL ({}) reply",
     "sqlite": _OF_PARENTS_SQL + " CROSS JOIN tweets_tweet reply ON reply.id IN ({})",
 }
 # PostgreSQL and SQLite recurse only as far as the limit needs, level by level.
-_DESCENDANTS_SQL = """
+_DESCENDANTS_SQL = f"""
 WITH RECURSIVE below (id, parent_id) AS (
-    SELECT id, parent_id FROM tweets_tweet WHERE parent_id = ANY(%(ids)s)
+    SELECT id, parent_id FROM tweets_tweet WHERE parent_id {IN_IDS}
     UNION ALL
     SELECT reply.id, reply.parent_id
     FROM below JOIN tweets_tweet reply ON reply.parent_id = below.id
 )
 SELECT id, parent_id FROM below LIMIT %(limit)s
-"""
+"""  # noqa: S608 no user input
 
 
 class Reply(NamedTuple):

@@ -7,7 +7,7 @@ from django.conf import settings
 
 from accounts.models import DomainBlock, PersonDomain
 from common.database.index_order import newest_of
-from common.database.queries import fetch
+from common.database.queries import SELECT_IDS, fetch
 from common.http.pagination import Page, cut_page
 from common.ids import created_at
 
@@ -33,7 +33,7 @@ def block_id_sql(*, blocker: str, person: str) -> str:
 BLOCKING_SQL = block_id_sql(blocker="%(viewer_id)s", person="person.id")
 BLOCKED_BY_SQL = block_id_sql(blocker="person.id", person="%(viewer_id)s")
 _BLOCK_IDS_SQL = f"""
-WITH person (id) AS (SELECT unnest(%(ids)s))
+WITH person (id) AS ({SELECT_IDS})
 SELECT id, coalesce({BLOCKING_SQL}, {BLOCKED_BY_SQL}) FROM person
 """  # noqa: S608 no user input
 

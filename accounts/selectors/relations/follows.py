@@ -11,7 +11,7 @@ from django.db.models import Min, Q, QuerySet
 from accounts import models
 from accounts.selectors.people import Person, get_people, without_blocked
 from common.database.index_order import newest_of
-from common.database.queries import fetch
+from common.database.queries import IN_IDS, fetch
 from common.database.transactions import alias, execute, execute_with_values
 from common.http.pagination import Page, cut_page
 from common.ids import MAX_ID
@@ -177,11 +177,11 @@ def _read_follower_ids(
 
 def list_bells(author_ids: Collection[int], *, after_id: int, limit: int) -> list[tuple[int, int]]:
     """Returns the first (author, follower) pairs with the bell, for followers above `after_id`."""
-    statement = """
+    statement = f"""
         SELECT following_id, follower_id FROM accounts_follow
-        WHERE notifies AND following_id = ANY(%(ids)s) AND follower_id > %(after_id)s
+        WHERE notifies AND following_id {IN_IDS} AND follower_id > %(after_id)s
         ORDER BY following_id, follower_id LIMIT %(limit)s
-    """
+    """  # noqa: S608 no user input
     rows = fetch("accounts", statement, ids=list(author_ids), after_id=after_id, limit=limit)
     return [(author_id, follower_id) for author_id, follower_id in rows]
 

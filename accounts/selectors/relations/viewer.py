@@ -14,7 +14,7 @@ from accounts.selectors.relations.domain_blocks import (
     block_id_sql,
     has_remote_people,
 )
-from common.database.queries import fetch
+from common.database.queries import SELECT_IDS, fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values
 from common.ids import first_id_at
@@ -137,7 +137,7 @@ def _viewer_relations_sql(with_domains: bool) -> str:
         *_SQL_BY_FLAG.values(),
         *(_SQL_BY_DOMAIN_FLAG.values() if with_domains else ()),
     ]
-    with_clause = "WITH person (id) AS (SELECT unnest(%(ids)s))"
+    with_clause = f"WITH person (id) AS ({SELECT_IDS})"
     return f"{with_clause} SELECT id, {', '.join(columns)} FROM person"  # noqa: S608 no user input
 
 

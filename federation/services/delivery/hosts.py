@@ -3,14 +3,13 @@
 from collections.abc import Collection
 from datetime import datetime, timedelta
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Exists, F, Q, QuerySet
 from django.utils import timezone
 
 from common.database.transactions import atomic
 from federation.models import DEAD_AFTER, Delivery, FailingInbox, Host, Job, Lane, Wait
 from federation.protocol import uris
 from federation.selectors import inboxes
-from federation.selectors.rows import find_first
 from federation.services import lanes
 from federation.services.delivery import waiting
 
@@ -21,14 +20,6 @@ RESUMING_INTERVAL = timedelta(minutes=5)
 # When this many personal inboxes begin to fail without a success between, their host is down.
 MAX_FAILING_INBOXES = 3
 _MAX_DOUBLINGS = 12
-_MAY_RESUME = """
-name = %(name)s AND COALESCE(firm_until, %(now)s) <= %(now)s AND (
-    paused_until > %(now)s OR failing_since < %(dead_since)s OR EXISTS (
-        SELECT 1 FROM federation_failinginbox inbox
-        WHERE host = %(name)s AND inbox.paused_until > %(now)s AND inbox.firm_until <= %(now)s
-    )
-)
-"""
 
 
 def record_failure(name: str, error: str, *, retry_after: timedelta = timedelta(0)) -> None:
@@ -122,7 +113,12 @@ def record_request(name: str) -> None:
     If its inboxes still fail, the next pause is as long as it would have been.
     """
     now = timezone.now()
-    host = find_first(Host, _MAY_RESUME, name=name, now=now, dead_since=now - DEAD_AFTER)
+    paused_inboxes = FailingInbox.objects.filter(
+        host=name, paused_until__gt=now, firm_until__lte=now
+    )
+    is_paused = Q(paused_until__gt=now) | Q(Exists(paused_inboxes))
+    is_dead = Q(failing_since__lt=now - DEAD_AFTER)
+    host = Host.objects.filter(is_paused | is_dead, name=name).exclude(firm_until__gt=now).first()
     if host is None:
         return
     with atomic("federation"):

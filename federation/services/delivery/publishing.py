@@ -8,9 +8,7 @@ from typing import NamedTuple
 from django.db.models import Window
 from django.db.models.functions import RowNumber
 
-from common.database.queries import fetch
-from common.database.single_rows import execute_prepared
-from common.database.transactions import atomic
+from common.database.transactions import atomic, execute_with_values
 from common.ids import new_id
 from common.times import to_ms
 from federation.models import (
@@ -37,13 +35,11 @@ from grpc_services.clients import accounts, sharing
 # Each inbox gets a `Delete` for this many of a deleted account's tweets.
 MAX_SINGLE_DELETIONS = 500
 
-# Every batch of new tweets runs these queries. The ORM would take several times as long.
+# This reads one follower of each author. The ORM's `distinct()` would read all of them.
 _FOLLOWED_SQL = """
 WITH author (id) AS ({rows}) SELECT id FROM author
 WHERE (SELECT 1 FROM federation_follower WHERE user_id = author.id LIMIT 1) IS NOT NULL
 """
-_REMOTE_SQL = "SELECT id FROM federation_actor WHERE id = ANY(%(ids)s)"
-_ADDRESSED_SQL = "SELECT entry_id FROM federation_addressee WHERE entry_id = ANY(%(ids)s)"
 
 
 class NewEntry(NamedTuple):
@@ -57,7 +53,7 @@ def publish_entries(new_entries: Mapping[int, NewEntry]) -> None:
     if not new_entries:
         return
     sender_ids = {(entry.sender_id,) for entry in new_entries.values()}
-    followed_ids = {id for (id,) in execute_prepared("federation", _FOLLOWED_SQL, sender_ids)}
+    followed_ids = {id for (id,) in execute_with_values("federation", _FOLLOWED_SQL, sender_ids)}
     remote_ids = _find_remote(id for entry in new_entries.values() for id in entry.concerned_ids)
     ids = {
         id
@@ -65,7 +61,7 @@ def publish_entries(new_entries: Mapping[int, NewEntry]) -> None:
         if entry.sender_id in followed_ids or not remote_ids.isdisjoint(entry.concerned_ids)
     }
     # The reply to a member's comment in a community's thread names nobody remote.
-    parent_ids = _select_ids(_ADDRESSED_SQL, (entry.parent_id for entry in new_entries.values()))
+    parent_ids = _find_addressed(entry.parent_id for entry in new_entries.values())
     candidate_ids = [
         id for id, entry in new_entries.items() if id in ids or entry.parent_id in parent_ids
     ]
@@ -93,12 +89,12 @@ def _broadcast_of(entry: SharedEntry) -> Broadcast:
 
 
 def _find_remote(user_ids: Iterable[int]) -> set[int]:
-    return _select_ids(_REMOTE_SQL, user_ids)
+    return set(Actor.objects.filter(id__in=set(user_ids) - {0}).values_list("id", flat=True))
 
 
-def _select_ids(statement: str, candidate_ids: Iterable[int]) -> set[int]:
-    ids = list(set(candidate_ids) - {0})
-    return {id for (id,) in fetch("federation", statement, ids=ids)} if ids else set()
+def _find_addressed(entry_ids: Iterable[int]) -> set[int]:
+    addressees = Addressee.objects.filter(entry_id__in=set(entry_ids) - {0})
+    return set(addressees.values_list("entry_id", flat=True))
 
 
 def _add_addressees(entry: SharedEntry) -> None:

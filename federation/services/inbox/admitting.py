@@ -10,7 +10,7 @@ from zlib import crc32
 from django.db import IntegrityError
 from django.utils import timezone
 
-from common.database.queries import fetch
+from common.database.queries import IN_IDS, fetch
 from common.database.transactions import alias
 from federation.errors import Dropped, Refused
 from federation.models import Actor, Holder, Incoming, Job, KeyFetch, Unverified
@@ -31,7 +31,6 @@ LANES_PER_HOST = 8
 # A forwarded post always needs a request to its origin, so it holds up nobody's own activities.
 _HINT_LANES_PER_HOST = 4
 
-# Each request of a flood runs these queries. The ORM would take several times as long.
 # An actor's id names its only key, too. PeerTube signs like that.
 _KEY_SQL = """
 SELECT pem, id, uri, host, inbox, inbox_host, handle FROM federation_actor JOIN (
@@ -44,13 +43,14 @@ SELECT pem, id, uri, host, inbox, inbox_host, handle FROM federation_actor JOIN 
 """
 _SIGNER_COLUMNS = ("id", "uri", "host", "inbox", "inbox_host", "handle")
 # An index answers each part. The second has only the few rows that take more than one place.
-_BACKLOG_SQL = """
-SELECT (SELECT count(*) FROM federation_incoming WHERE lane_id = ANY(%(lane_ids)s)) + (
+_BACKLOG_SQL = f"""
+SELECT (SELECT count(*) FROM federation_incoming WHERE lane_id {IN_IDS}) + (
     SELECT COALESCE(sum(num_places - 1), 0) FROM federation_incoming
-    WHERE lane_id = ANY(%(lane_ids)s) AND num_places > 1
+    WHERE lane_id {IN_IDS} AND num_places > 1
 )
-"""
-# Everything that the inbox needs to know of a sender, in one round trip and from one snapshot.
+"""  # noqa: S608 only constants
+# This reads everything that the inbox needs to know of a sender, in one round trip and from one
+# snapshot. Anybody can make the site run it, and the ORM would need several queries.
 _SENDER_SQL = f"""
 SELECT ({_BACKLOG_SQL}),
     EXISTS (SELECT 1 FROM federation_host WHERE name = %(host)s AND failing_since IS NOT NULL)
@@ -60,7 +60,6 @@ FROM (SELECT 1) AS request
 LEFT JOIN federation_keyfetch ON url = %(url)s AND expires_at > %(now)s
 LEFT JOIN ({_KEY_SQL}) AS known ON true
 """  # noqa: S608 only constants
-_KEY_FETCH_SQL = "SELECT expires_at, has_failed FROM federation_keyfetch WHERE url = %(url)s"
 
 
 class KeyUnavailable(Refused):
@@ -165,9 +164,7 @@ def record_fetch(signature: Signature, fetched: Fetched) -> None:
 def _read_sender(signature: Signature) -> _Sender:
     host, url = uris.host_of(signature.key_uri), uris.find_url(signature.key_uri) or ""
     values = {"host": host, "url": url, "uri": signature.key_uri}
-    rows = fetch(
-        "federation", _SENDER_SQL, now=timezone.now(), lane_ids=_list_lane_ids(host), **values
-    )
+    rows = fetch("federation", _SENDER_SQL, now=timezone.now(), ids=_list_lane_ids(host), **values)
     backlog, has_failures, expires_at, has_failed = rows[0][:4]
     key_fetch = expires_at and KeyFetch(url=url, expires_at=expires_at, has_failed=has_failed)
     signer = _choose_signer(signature, (row[4:] for row in rows))
@@ -193,10 +190,7 @@ def _choose_signer(signature: Signature, key_rows: Iterable[tuple[Any, ...]]) ->
 
 def find_key_fetch(key_uri: str) -> KeyFetch | None:
     url = uris.find_url(key_uri) or ""
-    for expires_at, has_failed in fetch("federation", _KEY_FETCH_SQL, url=url):
-        if expires_at > timezone.now():
-            return KeyFetch(url=url, expires_at=expires_at, has_failed=has_failed)
-    return None
+    return KeyFetch.objects.filter(url=url, expires_at__gt=timezone.now()).first()
 
 
 def require_hosts(*names: str) -> None:

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from hashlib import sha256
 
 from django.db import connections
+from django.db.models import Sum
 
 from common.database.queries import NEXT_STATEMENT, fetch
 from common.database.transactions import alias, atomic
@@ -30,9 +31,6 @@ MAX_POOLED_PER_HOST = 100
 _NUM_POOL_LOCKS = 8  # this many requests can add to the pool at once
 FULL_SECONDS = 0.5  # a process that has found the pool full refuses for this long without counting
 
-_SIZE_SQL = "SELECT COALESCE(sum(num_places), 0) FROM federation_unverified"
-_HOST_SIZE_SQL = f"{_SIZE_SQL} WHERE lane_id = %(lane_id)s"
-
 # PostgreSQL runs both statements as one transaction, in one round trip instead of six. The second
 # takes its snapshot after the first has got the locks. Its plan must use the indexes, although the
 # pool is usually empty when it is made.
@@ -50,7 +48,10 @@ WITH limits (max_rows) AS MATERIALIZED (
     WHERE num_places > 1
 ), pool (room, max_rows) AS (
     SELECT CASE
-        WHEN ({_HOST_SIZE_SQL}) >= %(host_limit)s THEN NULL
+        WHEN (
+            SELECT COALESCE(sum(num_places), 0) FROM federation_unverified
+            WHERE lane_id = %(lane_id)s
+        ) >= %(host_limit)s THEN NULL
         WHEN bound BETWEEN 0 AND max_rows - {_NUM_POOL_LOCKS} THEN max_rows - bound
         ELSE max_rows - (SELECT count(*) FROM federation_unverified)
     END, max_rows
@@ -159,25 +160,24 @@ def _add_on_sqlite(row: Unverified, lane: Lane) -> None:
 
 def _require_pool_room(lane: Lane) -> None:
     require_host_room(lane.id)
-    [(size,)] = fetch("federation", _SIZE_SQL)
-    require_room(MAX_POOL_SIZE - size)
+    require_room(MAX_POOL_SIZE - _count_taken_places())
 
 
 def require_host_room(lane_id: int) -> None:
     """Refuses if the host has no free place, or if this process has just found the pool full."""
     if time.monotonic() < _full_until:
         raise _backlog_error()
-    require_room(MAX_POOLED_PER_HOST - _measure_host(lane_id))
+    require_room(MAX_POOLED_PER_HOST - _count_taken_places(lane_id=lane_id))
 
 
 def is_half_empty(lane_id: int) -> bool:
     """Returns whether at least half of the places of this lane's host are free."""
-    return _measure_host(lane_id) <= MAX_POOLED_PER_HOST // 2
+    return _count_taken_places(lane_id=lane_id) <= MAX_POOLED_PER_HOST // 2
 
 
-def _measure_host(lane_id: int) -> int:
-    [(size,)] = fetch("federation", _HOST_SIZE_SQL, lane_id=lane_id)
-    return int(size)
+def _count_taken_places(**conditions: int) -> int:
+    rows = Unverified.objects.filter(**conditions)
+    return int(rows.aggregate(size=Sum("num_places", default=0))["size"])
 
 
 def require_room(room: int) -> None:

@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from common.database.queries import fetch
+from django.db.models import Min, OuterRef, Subquery
+
 from common.ids import created_at
 from common.observability.metrics import FEDERATION_ACTIVITIES
 from federation.errors import Dropped
@@ -20,7 +21,6 @@ from federation.protocol.incoming import (
     Activity,
 )
 from federation.selectors import policies
-from federation.selectors.rows import find_all, find_first
 from federation.services import batching, refresh_queue, reports
 from federation.services.delivery import following
 from federation.services.fetching import Fetcher, Task
@@ -36,14 +36,6 @@ from federation.services.inbox import (
 from federation.services.remote import actors, profile_urls
 from federation.services.runner import Work
 
-_IS_EARLIER = "signer_id = %(signer_id)s AND awaited_uri = '' AND id < %(id)s ORDER BY id"
-_BEHIND_OTHERS_SQL = """
-SELECT id FROM federation_incoming later WHERE id = ANY(%(ids)s) AND awaited_uri = '' AND (
-    SELECT min(id) FROM federation_incoming WHERE signer_id = later.signer_id AND awaited_uri = ''
-) < id
-"""
-_DELETE_SQL = "DELETE FROM federation_incoming WHERE id = ANY(%(ids)s)"
-
 
 class _Signer(NamedTuple):
     actor: Actor
@@ -57,10 +49,9 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
         raise Dropped("unknown_actor")
     row.signer = actor = signer.actor
     activity = Activity(**row.activity)
-    if signer.has_earlier_row and (
-        earlier_row := find_first(Incoming, _IS_EARLIER, signer_id=actor.id, id=row.id)
-    ):
-        actor.incoming.filter(awaited_uri="", id__gte=row.id).update(due_at=earlier_row.due_at)
+    queued_rows = actor.incoming.filter(awaited_uri="").order_by("id")
+    if signer.has_earlier_row and (earlier_row := queued_rows.filter(id__lt=row.id).first()):
+        queued_rows.filter(id__gte=row.id).update(due_at=earlier_row.due_at)
         return
     if not signer.may_talk:
         raise Dropped("barred_host")
@@ -83,22 +74,27 @@ def receive(row: Incoming, fetcher: Fetcher) -> Task[None]:
 
 
 def _find_signers(rows: Sequence[Incoming]) -> list[_Signer | None]:
-    actors = find_all(Actor, "id = ANY(%(ids)s)", ids=[row.signer_id for row in rows])
-    by_id = {actor.id: actor for actor in actors}
-    barred_ids = policies.find_barred_actors(actors)
-    later_ids = {
-        id for (id,) in fetch("federation", _BEHIND_OTHERS_SQL, ids=[row.id for row in rows])
-    }
+    signers = Actor.objects.in_bulk({row.signer_id for row in rows})
+    barred_ids = policies.find_barred_actors(signers.values())
+    later_ids = _find_behind_others([row.id for row in rows])
     return [
         _Signer(actor, actor.id not in barred_ids, row.id in later_ids)
-        if (actor := by_id.get(row.signer_id))
+        if (actor := signers.get(row.signer_id))
         else None
         for row in rows
     ]
 
 
+def _find_behind_others(ids: Sequence[int]) -> set[int]:
+    """Returns the rows whose signer has an earlier one. Rows that await a post do not count."""
+    queued_rows = Incoming.objects.filter(awaited_uri="")
+    of_signer = queued_rows.filter(signer=OuterRef("signer")).values("signer")
+    first_id = Subquery(of_signer.annotate(first_id=Min("id")).values("first_id"))
+    return set(queued_rows.filter(id__in=ids, id__gt=first_id).values_list("id", flat=True))
+
+
 def _finish(ids: Sequence[int]) -> Sequence[int]:
-    fetch("federation", _DELETE_SQL, ids=[*ids])
+    Incoming.objects.filter(id__in=ids).delete()
     FEDERATION_ACTIVITIES.labels("applied").inc(len(ids))
     return ids
 

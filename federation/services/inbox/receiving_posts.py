@@ -7,11 +7,11 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import timedelta
 
+from django.db.models import OuterRef, Subquery
 from django.utils import timezone
 
-from common.database.queries import fetch
 from federation.errors import Dropped, Postponed
-from federation.models import Actor, Incoming
+from federation.models import Actor, Incoming, SentFollow
 from federation.protocol import uris
 from federation.protocol.incoming import DELETE_POST, WRAPPED_DELETE, Activity
 from federation.protocol.posts import Post, read_post
@@ -24,10 +24,6 @@ from grpc_services.clients import remote_tweets
 PARENT_WAIT = timedelta(minutes=1)
 _FETCH_WAIT = timedelta(seconds=15)  # for the result of a fetch that is due
 _MAX_FETCH_RETRIES = 5  # the last one comes after a quarter of an hour
-_FOLLOWED_SQL = """
-WITH actor (id) AS (SELECT unnest(%(ids)s)) SELECT id FROM actor
-WHERE (SELECT 1 FROM federation_sentfollow WHERE actor_id = actor.id LIMIT 1) IS NOT NULL
-"""
 
 
 def apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[bool]:
@@ -159,7 +155,9 @@ def _require_wanted(post: Post, author: Actor | None) -> Task[bool]:
 
 def _are_followed(actor_ids: Sequence[int]) -> list[bool]:
     """Counts a request to follow, too, because the first post may overtake the `Accept`."""
-    followed_ids = {id for (id,) in fetch("federation", _FOLLOWED_SQL, ids=[*actor_ids])}
+    any_follow = Subquery(SentFollow.objects.filter(actor=OuterRef("id")).values("id")[:1])
+    senders = Actor.objects.filter(id__in=actor_ids).alias(follow_id=any_follow)
+    followed_ids = set(senders.filter(follow_id__isnull=False).values_list("id", flat=True))
     return [id in followed_ids for id in actor_ids]
 
 

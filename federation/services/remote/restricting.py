@@ -5,7 +5,6 @@ from collections.abc import Collection, Mapping
 
 from django.utils import timezone
 
-from common.database.queries import fetch
 from common.database.transactions import atomic
 from common.ids import new_id
 from federation.models import Actor, ActorRestriction, Severity
@@ -17,11 +16,6 @@ from messaging import outbox
 from messaging.events import RulesSliced
 
 SLICE_SIZE = 200  # in people
-# Each arriving post runs this query. The ORM would take several times as long.
-_STATES_SQL = """
-SELECT actor_id, CASE WHEN is_imposed AND NOT is_lifted THEN kind ELSE 'pending' END
-FROM federation_actorrestriction WHERE actor_id = ANY(%(ids)s)
-"""
 
 
 def apply_rules_after(after_id: int) -> None:
@@ -38,8 +32,8 @@ def apply_rules_after(after_id: int) -> None:
 def apply_rules(actors: Collection[Actor]) -> None:
     host_policies = policies.get_policies({host for actor in actors for host in actor.hosts})
     states = defaultdict(list)
-    for id, state in fetch("federation", _STATES_SQL, ids=[actor.id for actor in actors]):
-        states[id].append(state)
+    for row in ActorRestriction.objects.filter(actor__in=actors):
+        states[row.actor_id].append(row.kind if row.is_imposed and not row.is_lifted else "pending")
     kinds = {actor.id: _choose_restriction(actor, host_policies) for actor in actors}
     if changed_ids := [id for id, kind in kinds.items() if states[id] != ([kind] if kind else [])]:
         _decide(changed_ids)

@@ -7,11 +7,9 @@ from typing import Any
 import pytest
 from django.conf import settings
 from django.db import connections
-from django.forms import model_to_dict
-from django.utils import timezone
 
 from accounts.models import User
-from common.database.queries import Param, PreparedStatement, fetch, find_row, to_sql
+from common.database.queries import IN_IDS, Param, PreparedStatement, fetch, to_sql
 from common.postgresql.base import DatabaseWrapper
 from common.postgresql.prepared import MAX_STATEMENTS
 from tests.support.servers.poolers import pgbouncer_running
@@ -33,18 +31,10 @@ def test_a_text_stays_text(alice: User, bob: User, lookup: str, wanted: Any) -> 
 
 @pytest.mark.embedded
 def test_a_list_may_have_any_length(alice: User, bob: User) -> None:
-    statement = "SELECT username FROM accounts_user WHERE id = ANY(%(ids)s) ORDER BY 1"
+    statement = f"SELECT username FROM accounts_user WHERE id {IN_IDS} ORDER BY 1"
 
     assert fetch("accounts", statement, ids=[]) == []
     assert fetch("accounts", statement, ids=[bob.id, 7, alice.id]) == [("alice",), ("bob",)]
-
-
-@pytest.mark.embedded
-def test_a_row_is_read_as_the_orm_reads_it(alice: User) -> None:
-    User.objects.update(suspended_at=timezone.now(), last_tweeted_on="2026-11-23", locked=True)
-
-    assert repr(model_to_dict(find_row(User, alice.id))) == repr(model_to_dict(User.objects.get()))
-    assert find_row(User, 7) is None
 
 
 @pytest.fixture
