@@ -25,6 +25,7 @@ from federation.models.remote import (
     Actor,
     ActorKey,
     ActorRestriction,
+    Arrival,
     BarredActor,
     Follower,
     ReceivedActivity,

@@ -109,7 +109,7 @@ class Delivery(models.Model):
 
     @property
     def is_short_block(self) -> bool:
-        """It only removes a follower, and its `Undo` is behind it."""
+        """Whether this is a `Block` that only removes a follower, and whose `Undo` follows."""
         return self.kind == Kind.BLOCK and bool(self.follow_uri)
 
 

@@ -6,15 +6,16 @@ from federation.models.work import Waiting
 
 
 class Fill(Waiting):
-    """When it ends, the row leaves its lane. It then keeps the next fill from coming too soon.
+    """A request to fetch a remote person's earlier posts, or the replies to a remote post.
 
-    It does not record who has caused it.
+    The row stays after the fetch, so that the same subject is not fetched again too soon. It does
+    not record which member has caused it.
     """
 
-    NO_LANE = 0
+    NO_LANE = 0  # the `lane_id` of a finished fill
 
     # the id of a remote person or of a remote post
     subject_id = models.BigIntegerField(unique=True)
     is_post = models.BooleanField()
-    # it has stored or changed something that the subject's page shows
+    # whether the fetch has changed something that the subject's page shows
     has_news = models.BooleanField(default=False)

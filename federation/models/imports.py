@@ -24,7 +24,7 @@ class ImportLookup(Waiting):
     After that, `due_at` is the earliest time for the next look-up in its domain.
     """
 
-    NO_LANE = 0
+    NO_LANE = 0  # the `lane_id` of a finished look-up
 
     user_id = models.BigIntegerField()
     query = models.TextField()

@@ -109,6 +109,14 @@ class ActorRestriction(models.Model):
         return f"{self.kind} {self.actor_id}"
 
 
+class Arrival(models.IntegerChoices):
+    """How often an activity has arrived. Requests with the same signed time count as one."""
+
+    NEVER = 0  # only its `Undo` has arrived
+    ONCE = 1
+    REPEATEDLY = 2
+
+
 class ReceivedActivity(models.Model):
     """A `Follow`, `Like`, `Announce` or `Block`. An `Undo` may name only its id."""
 
@@ -128,8 +136,7 @@ class ReceivedActivity(models.Model):
     # the latest signed time of the activity, and that of its `Undo`; null if it is unknown
     signed_at = models.DateTimeField(null=True)
     undo_signed_at = models.DateTimeField(null=True)
-    # the activity's requests with different signed times; 2 stands for any more
-    num_requests = models.SmallIntegerField(default=1, db_default=1)
+    arrival = models.SmallIntegerField(choices=Arrival, default=Arrival.ONCE, db_default=1)
     # it is an `Announce` for the actor's followers only
     is_restricted = models.BooleanField(default=False, db_default=False)
 

@@ -6,7 +6,10 @@ from federation.models.remote import Actor
 
 
 class Stamp(models.Model):
-    """A `QuoteAuthorization` on another server. Its `Delete` names only its id."""
+    """A remote author's consent to one quote: a `QuoteAuthorization` on the author's server.
+
+    The author revokes it by a `Delete` that names only its URI, and this row leads to the quote.
+    """
 
     # the quote, which is a local tweet or a remote post
     id = models.BigIntegerField(primary_key=True)

@@ -148,9 +148,9 @@ class Download(Waiting):
 
 
 class Lookup(Waiting):
-    """A user's search for a remote person or post. When it succeeds, it leaves its lane."""
+    """A user's search for a remote person or post. The row stays to hold the result."""
 
-    NO_LANE = 0
+    NO_LANE = 0  # the `lane_id` of a search that has succeeded
 
     user_id = models.BigIntegerField()
     # a handle or a URL

@@ -15,7 +15,7 @@ _MAX_NEIGHBOURS = 3
 
 
 def list_author_uris(uri: str) -> list[str]:
-    """Returns the author of the stored post or stamp with this id, or nobody."""
+    """Returns the author of the stored post or `QuoteAuthorization` with this id, or nobody."""
     if known_post := remote_tweets.find_post(uri):
         authors = Actor.objects.filter(id=known_post.user_id)
     else:

@@ -12,12 +12,16 @@ from grpc_services.domain.constants import PUBLIC, UNLISTED
 
 
 def is_open(tweet: Tweet) -> bool:
-    """Returns whether it is a public or unlisted tweet, and not a repost."""
+    """Returns whether the tweet is public or unlisted, and not a repost."""
     return tweet.visibility in (PUBLIC, UNLISTED) and not tweet.reposted_by_id
 
 
 def find_shared_quotes(rows: Collection[Tweet]) -> dict[int, SharedQuote]:
-    """Returns them by the quote's id. The other quotes among the rows go out as links."""
+    """Returns the post that each quote may embed, by the quote's id.
+
+    Each result has the URI of the quoted author's consent, if there is one. The protocol calls that
+    consent a *stamp*. A quote that is missing from the result is sent with a link instead.
+    """
     quotes = [row for row in rows if row.quote_of and is_open(row)]
     if not quotes:
         return {}

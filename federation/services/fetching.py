@@ -59,7 +59,7 @@ class Fetcher:
         return document
 
     def find_document(self, uri: str, *, author_uri: str = "") -> Task[Json | None]:
-        """Works like `get_document` for a post or a stamp, and returns None if it is gone.
+        """Works like `get_document` for a post or a quote's consent. Returns None if it is gone.
 
         Only a document that the site has not stored needs `author_uri`.
         """

@@ -67,7 +67,10 @@ def _respond(actor: Actor, request: Activity, entry: SharedEntry) -> None:
 
 
 def apply_response(actor: Actor, response: Activity) -> None:
-    """Only the quoted author decides. Their first stamp stays, so they cause only one `Update`."""
+    """Applies the quoted author's `Accept` or `Reject` of a member's quote.
+
+    Only their first consent is stored, so they cause only one `Update`.
+    """
     id = response.target_id
     is_requested = SharedTweet.objects.filter(id=id, is_restricted=False).exists() and any(
         row.quote_user_id == actor.id and not row.reposted_by_id for row in tweets.get_tweets([id])

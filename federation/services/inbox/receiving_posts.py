@@ -31,7 +31,8 @@ def apply(row: Incoming, activity: Activity, fetcher: Fetcher) -> Task[bool]:
     is_signed = activity.actor_uri == row.signer.uri
     if activity.type == DELETE_POST and is_signed:
         posts.delete(activity.post_uri, row.signer)
-        quotes.revoke(activity.post_uri, row.signer)  # only the id may tell that it is a stamp
+        # The `Delete` may name only an id, which can also be that of a `QuoteAuthorization`.
+        quotes.revoke(activity.post_uri, row.signer)
     elif activity.post and is_signed:
         return (yield from _save_signed(row, Post(**activity.post), fetcher))
     else:

@@ -16,7 +16,7 @@ from common.fediverse.ids import tweet_uri
 from common.ids import new_id
 from federation import permissions
 from federation.errors import REFUSALS, Dropped, Postponed
-from federation.models import Actor, Delivery, Key, Kind, ReceivedActivity
+from federation.models import Actor, Arrival, Delivery, Key, Kind, ReceivedActivity
 from federation.protocol.incoming import RESTRICTED_ANNOUNCE, Activity
 from federation.selectors import entries
 from federation.selectors.entries import has_ever_shared
@@ -78,7 +78,10 @@ def apply(
 
 
 def _require_locked(actor: Actor, announce: Activity) -> None:
-    """Also ends a repost that an interrupted attempt has made, before the account was unlocked."""
+    """Calls `locked_reposts.require_locked`, and ends the repost if that drops the activity.
+
+    An interrupted attempt may have made that repost before the account was unlocked.
+    """
     try:
         locked_reposts.require_locked(actor, announce)
     except Dropped:
@@ -194,7 +197,7 @@ def undo(actor: Actor, activity: Activity, *, signed_at: datetime) -> None:
     ):
         _end_follow_after_missed_block(actor, activity)
         times = {"undone_at": timezone.now(), "undo_signed_at": signed_at}
-        _remember(_build_row(actor, activity, num_requests=0, **times))
+        _remember(_build_row(actor, activity, arrival=Arrival.NEVER, **times))
     _end_effect(actor, activity)
 
 

@@ -118,7 +118,7 @@ def _record_failure(key_uri: str) -> datetime:
 
 
 def _store_fetch(row: KeyFetch) -> None:
-    """Takes one statement, because a flood makes many fetches fail at once."""
+    """Upserts the row in one statement, because a flood makes many fetches fail at once."""
     columns = ["expires_at", "has_failed", "num_failures"]
     KeyFetch.objects.bulk_create(
         [row], update_conflicts=True, unique_fields=["url"], update_fields=columns

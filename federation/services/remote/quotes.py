@@ -1,6 +1,7 @@
 """Finds the post that a remote post quotes, and checks that its author has agreed.
 
-For a local tweet, the tweets service decides that. A remote author agrees by a stamp.
+For a local tweet, the tweets service decides that. A remote author agrees by a *stamp*, which is a
+`QuoteAuthorization` document on their server.
 """
 
 from collections.abc import Callable
