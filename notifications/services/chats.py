@@ -7,7 +7,7 @@ from messaging import periodic
 from notifications import selectors
 from notifications.announcing import announce_unread
 from notifications.expected import BATCH_SIZE, find_chat_ids
-from notifications.models import ReadChat
+from notifications.models import Inbox, ReadChat
 from notifications.services.writing import Changes, create_inboxes
 
 # The maximum number of batches per call of `file_in_chats`.
@@ -21,7 +21,7 @@ def mark_chat_read(*, user_id: int, chat_id: int, up_to: int) -> None:
     """
     create_inboxes([user_id])
     with atomic("notifications"):
-        if not Changes([user_id]).inboxes:  # the account is deleted
+        if not Inbox.objects.lock([user_id]):  # the account is deleted
             return
         position = ReadChat.objects.filter(user_id=user_id, chat_id=chat_id)
         if not position.update(up_to=Greatest("up_to", up_to)):
@@ -33,7 +33,7 @@ def mark_chat_read(*, user_id: int, chat_id: int, up_to: int) -> None:
     )
     while unread_rows.exists():
         with atomic("notifications"):
-            changes = Changes([user_id])
+            changes = Changes(Inbox.objects.lock([user_id]))
             changes.mark_read(unread_rows[:BATCH_SIZE])
             changes.save()
     file_in_chats(user_id)
@@ -54,7 +54,7 @@ def file_in_chats(user_id: int | None = None) -> None:
         chat_ids = find_chat_ids(keys)
         messages = [key for key in keys if chat_ids[key]]
         with atomic("notifications"):
-            changes = Changes({key.user_id for key in keys})
+            changes = Changes(Inbox.objects.lock({key.user_id for key in keys}))
             rows = selectors.find_rows(keys, selectors.find_groups(keys))
             # Skip the rows that a worker has updated in the meantime, because its data is newer.
             changes.set_chat_ids(

@@ -6,7 +6,7 @@ from common.database.transactions import atomic, prune
 from common.ids import first_id_at
 from common.limits.periods import NOTIFICATION_RETENTION
 from notifications.announcing import announce_unread
-from notifications.models import Notification, ReadChat
+from notifications.models import Inbox, Notification, ReadChat
 from notifications.selectors import read_rows
 from notifications.services.writing import Changes
 
@@ -21,7 +21,7 @@ def prune_notifications() -> int:
     ).order_by("id")
     recipients = dict(expired_rows.values_list("id", "user_id")[:BATCH_SIZE])
     with atomic("notifications"):
-        changes = Changes(set(recipients.values()))
+        changes = Changes(Inbox.objects.lock(set(recipients.values())))
         changes.delete(read_rows(Notification.objects.filter(id__in=recipients)))
         changes.save()
     announce_unread(set(recipients.values()))

@@ -121,7 +121,7 @@ def _drop_newest(user_id: int, notifications: QuerySet[Notification]) -> int:
     Returns the number of dropped rows.
     """
     with atomic("notifications"):
-        changes = Changes([user_id])
+        changes = Changes(Inbox.objects.lock([user_id]))
         rows = read_rows(notifications.order_by("-id"), limit=BATCH_SIZE)
         changes.update(rows, State.DROPPED)
         changes.save()

@@ -89,7 +89,7 @@ def _decide(user_id: int, ids: Collection[int], decision: str) -> int:
 
 def _finish_batch(user_id: int) -> None:
     with atomic("notifications"):
-        changes = Changes([user_id])
+        changes = Changes(Inbox.objects.lock([user_id]))
         decided_requests = requests.select_decided().filter(user_id=user_id)
         if newest := decided_requests.filter(answer=_DISMISS_THIS_AND_OLDER).last():
             _dismiss_older(newest)

@@ -92,7 +92,7 @@ def delete_received(user_id: int) -> None:
     """Deletes the notifications and the other rows of a deleted recipient."""
     groups = Group.objects.filter(user_id=user_id).order_by("kind", "-newest_id")
     with atomic("notifications"):
-        changes = Changes([user_id])
+        changes = Changes(Inbox.objects.lock([user_id]))
         Subscription.objects.filter(user_id=user_id).delete()
         group_ids = list(groups.values_list("id", flat=True)[:SLICE_SIZE])
         rows = Notification.objects.filter(group_id__in=group_ids).order_by("group_id", "actor_id")

@@ -136,7 +136,7 @@ def _write(
     )
     devices = find_devices(push_keys)
     with atomic("notifications"):
-        changes = Changes({key.user_id for key in keys})
+        changes = Changes(Inbox.objects.lock({key.user_id for key in keys}))
         target_states = {
             key: state for key, state in states.items() if key.user_id in changes.inboxes
         }
@@ -176,10 +176,10 @@ def create_inboxes(user_ids: Collection[int]) -> None:
 
 
 class Changes:
-    """The changes of one transaction for some recipients, whose inboxes it locks."""
+    """The changes of one transaction for some recipients. The caller has locked their inboxes."""
 
-    def __init__(self, user_ids: Collection[int]) -> None:
-        self.inboxes = Inbox.objects.lock(user_ids)
+    def __init__(self, inboxes: dict[int, Inbox]) -> None:
+        self.inboxes = inboxes
         self.new_ids: dict[Key, int] = {}  # the inserted notifications that are shown
         self._shown_deltas: Counter[int] = Counter()  # the change of `num_shown`, by group
         # recipients and actors whose held notifications changed
