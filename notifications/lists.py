@@ -74,7 +74,7 @@ class Item(NamedTuple):
     num_actors: int
     actor_ids: Sequence[int]  # the newest first, `MAX_NAMED_ACTORS` at most
     marked_read: bool
-    app_id: int | None
+    short_id: int | None
     held_state: int | None
 
     @property
@@ -185,10 +185,10 @@ def _list_of_kinds(user_id: int, selection: Selection, key: int | None, limit: i
             num_actors,
             [id for id in actors if id is not None],
             bool(marked),
-            app_id,
+            short_id,
             held_state,
         )
-        for newest_id, kind, subject_id, num_actors, marked, app_id, held_state, *actors in rows
+        for newest_id, kind, subject_id, num_actors, marked, short_id, held_state, *actors in rows
     ]
 
 

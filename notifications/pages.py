@@ -20,7 +20,7 @@ from hydration.shapes import Json
 from notifications import lists, selectors
 from notifications.lists import Item
 from notifications.models import ADDRESSED_KINDS
-from notifications.services import app_ids
+from notifications.services import short_ids
 from operations.joined_lists import JoinedList
 
 _MAX_BATCH_SIZE = 300  # items in one query
@@ -45,9 +45,9 @@ def read_page(
 
     def serialize(items: Sequence[Item]) -> Iterator[bytes | None]:
         numbered_items = items
-        if not all(item.app_id for item in items):
+        if not all(item.short_id for item in items):
             numbered_items = [
-                item for _, item in _with_app_ids([(user_id, item) for item in items])
+                item for _, item in _with_short_ids([(user_id, item) for item in items])
             ]
         json_by_id = _serialize_items(
             numbered_items, user_id, positions.read_up_to, with_brief_actors
@@ -72,7 +72,7 @@ def serialize_for_recipients(
     The number of calls does not grow with the recipients. With `with_brief_actors`, an actor who
     wrote the tweet has only the fields of an author, which saves reading the profile.
     """
-    received = _with_app_ids(lists.find_received(ids))
+    received = _with_short_ids(lists.find_received(ids))
     readers: dict[int, set[int]] = {}  # by tweet
     for user_id, item in received:
         if item.tweet_id:
@@ -99,15 +99,15 @@ def serialize_for_recipients(
     return json_by_id
 
 
-def _with_app_ids(received: Sequence[tuple[int, Item]]) -> list[tuple[int, Item]]:
-    """Assigns the missing app ids. It takes and returns pairs of a recipient and an item."""
-    new_app_ids = app_ids.assign_missing(
-        (user_id, item.id) for user_id, item in received if not item.app_id
+def _with_short_ids(received: Sequence[tuple[int, Item]]) -> list[tuple[int, Item]]:
+    """Assigns the missing short ids. It takes and returns pairs of a recipient and an item."""
+    new_short_ids = short_ids.assign_missing(
+        (user_id, item.id) for user_id, item in received if not item.short_id
     )
     return [
-        (user_id, item if item.app_id else item._replace(app_id=new_app_ids[item.id]))
+        (user_id, item if item.short_id else item._replace(short_id=new_short_ids[item.id]))
         for user_id, item in received
-        if item.app_id or item.id in new_app_ids
+        if item.short_id or item.id in new_short_ids
     ]
 
 
@@ -158,7 +158,7 @@ def _serialize_item(
     facts = orjson.dumps(
         {
             "id": str(item.id),
-            "app_id": str(item.app_id),
+            "app_id": str(item.short_id),
             **(_REPORT_FIELDS if item.kind == "report" else {"kind": item.kind}),
             **({"decision": decisions[item.id]} if item.id in decisions else {}),
             "actors": actors,

@@ -158,7 +158,7 @@ class Notification(models.Model):
     # For the kinds `ADDRESSED_KINDS`, the chat of a direct message, or `NO_CHAT`. Older versions
     # stored null, which `services.file_in_chats` replaces. Other kinds keep null.
     chat_id = models.BigIntegerField(gettext_lazy("Chat id"), null=True)
-    # The id in Mastodon's API. Older versions stored null: see `services.app_ids`.
+    # The short id, for Mastodon's API. Older versions stored null: see `services.short_ids`.
     app_id = models.BigIntegerField(gettext_lazy("App id"), null=True)
     # Set while the recipient's policy holds the notification: the state, shown or hidden, that it
     # gets if it is accepted. Until then `state` is DROPPED, so that lists and counters skip it

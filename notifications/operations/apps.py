@@ -1,13 +1,14 @@
 """Internal operations on notifications, for the Mastodon API.
 
-They use notification ids and paging cursors in the shorter form that Mastodon clients need. The
-code calls this form an "app id", which is unrelated to the id of an OAuth app: see
-`services.app_ids`.
+Their notification ids and cursors are the short ids that Mastodon apps need: see
+`services.short_ids`.
 """
 
 from collections.abc import Sequence
 from functools import partial
 from typing import Unpack
+
+import orjson
 
 from common.errors import no_such
 from common.http.filtered_pages import Bounds, FindRows, LowerBoundsQuery
@@ -19,7 +20,7 @@ from notifications import lists, selectors, serializers, services
 from notifications.models import ADDRESSED_KINDS
 from notifications.operations.reading import read_kinds
 from notifications.pages import read_page, serialize_page
-from notifications.services import app_ids
+from notifications.services import short_ids
 from operations import responses
 from operations.declaring import SignedIn, operation
 
@@ -55,14 +56,14 @@ def list_for_app(
     query=serializers.NotificationQuery,
     returns=responses.NotificationResponse,
 )
-def get_notification(caller: SignedIn, notification_id: str) -> bytes:
-    id = app_ids.find_id(caller.viewer_id, require_id(notification_id, "notification"))
+def get_notification(caller: SignedIn, notification_id: str) -> Json:
+    id = short_ids.find_id(caller.viewer_id, require_id(notification_id, "notification"))
     received = lists.find_received([id] if id else [], with_held=True)
     items = [item for user_id, item in received if user_id == caller.viewer_id]
     page = read_page(caller.viewer_id, lambda *_: items, bounds=Bounds(), limit=1)
     if not page.items:
         raise no_such("notification")
-    return b'{"notification":%b}' % page.items[0]
+    return {"notification": orjson.loads(page.items[0])}
 
 
 @operation(
@@ -105,12 +106,15 @@ def get_read_position(caller: SignedIn) -> Json:
     id = selectors.get_read_positions(caller.viewer_id).read_up_to
     if not id:
         return {"read_up_to": None, "app_id": None}
-    return {"read_up_to": str(id), "app_id": str(app_ids.last_app_id_up_to(caller.viewer_id, id))}
+    return {
+        "read_up_to": str(id),
+        "app_id": str(short_ids.last_short_id_up_to(caller.viewer_id, id)),
+    }
 
 
 @operation("POST", internal=True, scope="write", body=serializers.ReadPositionBody)
 def save_read_position(caller: SignedIn, up_to: str) -> None:
-    last_id = app_ids.last_id_up_to(caller.viewer_id, require_id(up_to, "notification"))
+    last_id = short_ids.last_id_up_to(caller.viewer_id, require_id(up_to, "notification"))
     services.mark_read(user_id=caller.viewer_id, up_to=last_id)
 
 
@@ -138,26 +142,27 @@ def _serialize_app_page(
     *,
     with_brief_actors: bool = False,
 ) -> bytes:
+    """Returns a page's JSON. Its cursors and `bounds` are short ids, but `find` takes full ids."""
     id_bounds = Bounds(
-        bounds.cursor and app_ids.first_id_from(user_id, bounds.cursor),
-        bounds.lowest and app_ids.last_id_up_to(user_id, bounds.lowest),
+        bounds.cursor and short_ids.first_id_from(user_id, bounds.cursor),
+        bounds.lowest and short_ids.last_id_up_to(user_id, bounds.lowest),
         bounds.is_upwards,
     )
-    seen_app_ids: dict[int, int | None] = {}
+    seen_short_ids: dict[int, int | None] = {}
 
-    def find_and_record_app_ids(key: int | None, limit: int) -> Sequence[lists.Item]:
+    def find_and_record_short_ids(key: int | None, limit: int) -> Sequence[lists.Item]:
         items = find(key, limit)
-        seen_app_ids.update((item.id, item.app_id) for item in items)
+        seen_short_ids.update((item.id, item.short_id) for item in items)
         return items
 
-    def to_app_id(id: int | None) -> int | None:
-        return id and (seen_app_ids.get(id) or app_ids.last_app_id_up_to(user_id, id))
+    def to_short_id(id: int | None) -> int | None:
+        return id and (seen_short_ids.get(id) or short_ids.last_short_id_up_to(user_id, id))
 
     page = read_page(
         user_id,
-        find_and_record_app_ids,
+        find_and_record_short_ids,
         bounds=id_bounds,
         limit=limit,
         with_brief_actors=with_brief_actors,
     )
-    return serialize_page(Page(page.items, to_app_id(page.next), to_app_id(page.previous)))
+    return serialize_page(Page(page.items, to_short_id(page.next), to_short_id(page.previous)))

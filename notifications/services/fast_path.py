@@ -10,7 +10,7 @@ from common.database.transactions import alias, violates_constraint
 from common.ids import RANDOM_BITS, new_id
 from notifications.expected import Expected, Key
 from notifications.models import State
-from notifications.services.app_ids import next_app_id
+from notifications.services.short_ids import next_short_id
 
 # Each CTE reads the one before it, so the inbox is locked first. The subqueries may miss a
 # notification that was committed during the wait for that lock; the unique constraint then rolls
@@ -62,7 +62,7 @@ def add_if_plain(key: Key, expected: Expected) -> bool:
             "notifications",
             _ADD_SQL,
             id=id,
-            app_id=next_app_id(id, previous=0),
+            app_id=next_short_id(id, previous=0),
             millisecond_start=id >> RANDOM_BITS << RANDOM_BITS,
             chat_id=expected.chat_ids.get(key, -1),
             **key._asdict(),

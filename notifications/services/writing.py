@@ -29,10 +29,10 @@ from notifications.selectors import (
     read_rows,
     select_already_read_in_chat,
 )
-from notifications.services.app_ids import end_of_millisecond, next_app_id
 from notifications.services.fast_path import add_if_plain
 from notifications.services.mail_settings import schedule_mails
 from notifications.services.push_queue import find_devices, queue_pushes
+from notifications.services.short_ids import end_of_millisecond, next_short_id
 
 # -1 stands for null, because PostgreSQL cannot infer the type of a column of nulls.
 _INSERT_SQL = """
@@ -302,16 +302,16 @@ class Changes:
             execute_prepared("notifications", _UPDATE_INBOXES_SQL, inboxes)
 
     def _draw_ids(self, keys: Collection[Key]) -> dict[Key, tuple[int, int]]:
-        """Returns an id and an app id per key. Each recipient starts in an unused millisecond."""
+        """Returns an id and a short id per key. Each recipient starts in an unused millisecond."""
         ids = {}
-        app_ids: dict[int, int] = {}  # each recipient's latest app id
+        short_ids: dict[int, int] = {}  # each recipient's latest short id
         for key, id in zip(keys, new_ids(len(keys)), strict=True):
-            inbox, previous = self.inboxes[key.user_id], app_ids.get(key.user_id, 0)
+            inbox, previous = self.inboxes[key.user_id], short_ids.get(key.user_id, 0)
             last_used_id = inbox.newest_id if previous else end_of_millisecond(inbox.newest_id)
             if id <= last_used_id:  # another worker's clock may also have been ahead
                 id = new_id(after=last_used_id)
-            inbox.newest_id, app_ids[key.user_id] = id, next_app_id(id, previous=previous)
-            ids[key] = id, app_ids[key.user_id]
+            inbox.newest_id, short_ids[key.user_id] = id, next_short_id(id, previous=previous)
+            ids[key] = id, short_ids[key.user_id]
         return ids
 
     def _count(self, row: Row, delta: int) -> None:

@@ -25,8 +25,8 @@ def add_followers(user: User, number: int) -> list[User]:
     return followers[::-1]
 
 
-def store_without_app_ids(user: User, followers: list[User], first_id: int) -> None:
-    """Gives the notifications of these followers consecutive ids, and no app ids."""
+def store_without_short_ids(user: User, followers: list[User], first_id: int) -> None:
+    """Gives the notifications of these followers consecutive ids, and no short ids."""
     for id, follower in enumerate(reversed(followers), first_id):
         Notification.objects.filter(actor_id=follower.id).update(id=id, app_id=None)
     Group.objects.filter(user_id=user.id).update(newest_id=id)
@@ -35,13 +35,13 @@ def store_without_app_ids(user: User, followers: list[User], first_id: int) -> N
 
 @pytest.fixture
 def names(alice: User) -> list[str]:
-    """Only the middle rows have app ids. The clock of the oldest rows was ahead."""
+    """Only the middle rows have short ids. The clock of the oldest rows was ahead."""
     oldest = add_followers(alice, 4)
-    store_without_app_ids(alice, oldest, first_id_at(timezone.now().replace(year=2080)))
+    store_without_short_ids(alice, oldest, first_id_at(timezone.now().replace(year=2080)))
     middle = add_followers(alice, 2)
     newest_id = Inbox.objects.get().newest_id
     newest = add_followers(alice, 2)
-    store_without_app_ids(alice, newest, newest_id + 1)
+    store_without_short_ids(alice, newest, newest_id + 1)
     return [user.username for user in (*newest, *middle, *oldest)]
 
 
@@ -105,7 +105,7 @@ def test_a_marker_outlasts_its_notification(alice: User, alices: AppClient) -> N
 
 
 @pytest.mark.parametrize("bound", [2**53 - 1, 2**53])
-def test_the_greatest_app_id_is_a_bound(alice: User, alices: AppClient, bound: int) -> None:
+def test_the_greatest_short_id_is_a_bound(alice: User, alices: AppClient, bound: int) -> None:
     add_followers(alice, 1)
 
     assert len(list_ids(alices, max_id=bound)) == (bound < 2**53)
