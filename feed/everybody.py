@@ -3,6 +3,7 @@
 Nothing is stored for it.
 """
 
+from collections.abc import Mapping
 from functools import partial
 
 from feed import skeletons
@@ -19,16 +20,27 @@ def read_everybody(viewer_id: int, *, cursor: Cursor, limit: int) -> Conversatio
 
 
 def _read_chunk(viewer_id: int, before_id: int, limit: int) -> Chunk:
+    """Returns the next `limit` entries of the feed and the public tweets, merged."""
     feed = skeletons.read_below(viewer_id, before_id, limit)
+    public_authors = public_entries.get_author_ids(before_id=before_id, limit=limit + 1)
     feed_ids = {entry for entry in feed.entries if isinstance(entry, int)}
-    author_ids = public_entries.get_author_ids(before_id=before_id, limit=limit + 1)
 
-    # The feed's entries below its cursor are not known yet, so the merged list ends there.
-    floor = feed.cursor or 0
-    ids = sorted((id for id in feed_ids | author_ids.keys() if id >= floor), reverse=True)
-    skeleton = Skeleton(ids[:limit], has_more=feed.has_more or len(ids) > limit)
+    # The feed has only been read down to its cursor, so older public tweets wait for the next call.
+    oldest_id = feed.cursor or 0
+    merged_ids = sorted(
+        (id for id in {*feed_ids, *public_authors} if id >= oldest_id), reverse=True
+    )
+    ids, has_more = merged_ids[:limit], feed.has_more or len(merged_ids) > limit
 
-    added_ids = set(ids[:limit]) - feed_ids
-    people = load_people({author_ids[id] for id in added_ids}, viewer_id=viewer_id)
-    listed_ids = [id for id in ids[:limit] if id in feed_ids or people.is_listed(author_ids[id])]
-    return hydrate(Skeleton(listed_ids, has_more=False), viewer_id)._replace(skeleton=skeleton)
+    hidden_ids = _find_hidden(
+        {id: public_authors[id] for id in ids if id not in feed_ids}, viewer_id
+    )
+    chunk = hydrate(Skeleton([id for id in ids if id not in hidden_ids], has_more=False), viewer_id)
+    # The hidden entries stay among the ids, so that the next call continues below them.
+    return Chunk(Skeleton(ids, has_more), chunk.tweets, chunk.num_muted)
+
+
+def _find_hidden(authors_by_tweet: Mapping[int, int], viewer_id: int) -> set[int]:
+    """Returns the tweets whose authors are left out of the viewer's public lists."""
+    people = load_people(set(authors_by_tweet.values()), viewer_id=viewer_id)
+    return {id for id, author_id in authors_by_tweet.items() if not people.is_listed(author_id)}
