@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Collection
-from typing import TYPE_CHECKING
+from typing import Self
 
 from django.db import connections, models
 from django.db.models import Q
@@ -20,34 +20,33 @@ from accounts.models.name_words import (
 from accounts.usernames import MAX_LENGTH
 from common.text.folding import fold
 
-if TYPE_CHECKING:
-    from accounts.models.users import User
-
 _LAST_CHARACTER = "\U0010ffff"
 REMOTE_PREFIX = "~"
 _SEPARATOR_PATTERN = f"[{re.escape(SEPARATORS)}]"
 
 
-class UserQuerySet(models.QuerySet["User"]):
-    def active(self) -> UserQuerySet:
+class UserQuerySet[Row: models.Model](models.QuerySet[Row]):
+    """`Row` is always `User`, whose module imports this one."""
+
+    def active(self) -> Self:
         """Excludes suspended users."""
         return self.filter(suspended_at=None)
 
-    def local(self) -> UserQuerySet:
+    def local(self) -> Self:
         """Excludes people on other servers."""
         return self.filter(handle=None)
 
-    def members(self) -> UserQuerySet:
+    def members(self) -> Self:
         """Selects the local users who may use the site: they are not suspended, nor have left."""
         return self.active().local().filter(left_at=None)
 
-    def with_handles(self, handles: Collection[str]) -> UserQuerySet:
+    def with_handles(self, handles: Collection[str]) -> Self:
         """Matches remote people, ignoring case."""
         return self.alias(lower_handle=Lower("handle")).filter(
             handle__isnull=False, lower_handle__in=[handle.lower() for handle in handles]
         )
 
-    def with_handle_prefix(self, prefix: str) -> UserQuerySet:
+    def with_handle_prefix(self, prefix: str) -> Self:
         """Matches the start of a remote person's handle, ignoring case."""
         return self.alias(lower_handle=Bytewise(Lower("handle"))).filter(
             handle__isnull=False,
@@ -55,7 +54,7 @@ class UserQuerySet(models.QuerySet["User"]):
             lower_handle__lt=prefix.lower() + _LAST_CHARACTER,
         )
 
-    def staff_with(self, permission: str) -> UserQuerySet:
+    def staff_with(self, permission: str) -> Self:
         """Selects the active staff who have the permission. A user can appear more than once."""
         app, _, name = permission.partition(".")
         has_permission = Q(is_superuser=True)
@@ -65,29 +64,29 @@ class UserQuerySet(models.QuerySet["User"]):
             )
         return self.active().filter(has_permission, is_staff=True)
 
-    def named(self, username: str) -> UserQuerySet:
+    def named(self, username: str) -> Self:
         """Matches a local user's name, ignoring case."""
         if username.startswith(REMOTE_PREFIX):
             return self.none()
         return self.alias(lower_username=Lower("username")).filter(lower_username=username.lower())
 
-    def named_any(self, lower_names: Collection[str]) -> UserQuerySet:
+    def named_any(self, lower_names: Collection[str]) -> Self:
         return self.alias(lower_username=Lower("username")).filter(lower_username__in=lower_names)
 
-    def with_email(self, email: str) -> UserQuerySet:
+    def with_email(self, email: str) -> Self:
         """Matches the e-mail address, ignoring case."""
         return self.alias(lower_email=Lower("email")).filter(lower_email=email.lower())
 
-    def lock(self, *ids: int) -> dict[int, User]:
+    def lock(self, *ids: int) -> dict[int, Row]:
         """Locks the users' rows until the transaction ends, and returns the existing users by id.
 
         Every transaction that locks several users calls this method. Always locking in the order of
         ids prevents deadlocks.
         """
         rows = self.select_for_update(no_key=True).filter(id__in=ids).order_by("id")
-        return {user.id: user for user in rows}
+        return {user.pk: user for user in rows}
 
-    def with_username_prefix(self, prefix: str) -> UserQuerySet:
+    def with_username_prefix(self, prefix: str) -> Self:
         """Matches the start of the username, ignoring case.
 
         The range lets the unique index serve the query in any collation, since no ASCII name sorts
@@ -101,14 +100,14 @@ class UserQuerySet(models.QuerySet["User"]):
             lower_username__startswith=low,
         )
 
-    def with_shown_name_prefix(self, prefix: str) -> UserQuerySet:
+    def with_shown_name_prefix(self, prefix: str) -> Self:
         """Matches the start of the display name or else the username, ignoring case and accents."""
         users, low = self.alias(shown_name=SHOWN_NAME), fold(prefix)
         if not low:
             return users.none()
         return users.filter(shown_name__gte=low, shown_name__lt=low + _LAST_CHARACTER)
 
-    def with_words(self, text: str, *, uses_index: bool = True) -> UserQuerySet:
+    def with_words(self, text: str, *, uses_index: bool = True) -> Self:
         """Matches if each word of `text` is a prefix of a word in the user's names.
 
         It searches the username and the display name, ignoring case and accents.
@@ -121,7 +120,7 @@ class UserQuerySet(models.QuerySet["User"]):
                 condition |= _has_words(spelling, has_index=has_index)
         return self.alias(names=FOLDED_NAMES).filter(condition) if condition else self.none()
 
-    def containing(self, text: str) -> UserQuerySet:
+    def containing(self, text: str) -> Self:
         """Matches anywhere in the username or display name. This cannot use an index."""
         pattern = "|".join(map(re.escape, list_spellings(text)))
         users = self.alias(names=FOLDED_NAMES)

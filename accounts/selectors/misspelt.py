@@ -56,7 +56,7 @@ def find_misspelt(text: str, *, viewer_id: int) -> list[int]:
     return sorted(follower_counts, key=lambda id: (id not in followed, -follower_counts[id], id))
 
 
-def look_up(spellings: set[str]) -> Iterator[UserQuerySet]:
+def look_up(spellings: set[str]) -> Iterator[UserQuerySet[User]]:
     """Yields one query for each index of names.
 
     Each query is ordered by the indexed expression, so that the database uses the index instead of

@@ -19,12 +19,12 @@ from upkeep import lost_data
 from upkeep.backups import folder as folders
 from upkeep.backups import manifest as manifests
 from upkeep.backups import replaced_sites
+from upkeep.backups.configured import list_databases
 from upkeep.backups.copying import sync_folder
 from upkeep.backups.databases import (
     Database,
     Snapshot,
     count_accounts,
-    list_databases,
     list_migrations,
     read_identity,
 )

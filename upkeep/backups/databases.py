@@ -1,4 +1,4 @@
-"""Accesses the configured databases through dedicated connections, instead of Django's.
+"""Describes how backups access a database: through dedicated connections, instead of Django's.
 
 Django's connections would create a missing SQLite file, and would refuse a database of a newer
 version, which a restore must be able to replace.
@@ -8,9 +8,6 @@ from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any, Protocol
-
-from django.conf import settings
-from django.db import connections
 
 from upkeep.backups.manifest import Identity
 from upkeep.backups.reporting import ProgressCallback
@@ -62,28 +59,6 @@ class Database(Protocol):
 
     def load(self, file: Path, report_progress: ProgressCallback) -> AbstractContextManager[Commit]:
         """Stages a backup with federation paused. The yielded function replaces the old data."""
-
-
-def list_databases() -> dict[str, Database]:
-    """Returns the databases by alias.
-
-    A database whose rows other databases refer to comes last, so that its snapshot is newer.
-    """
-    last_aliases = [
-        settings.SERVICE_DATABASES[service] for service in ("tweets", "media", "accounts")
-    ]
-    order = {alias: position for position, alias in enumerate(last_aliases)}
-    return {alias: _make(alias) for alias in sorted(connections, key=lambda a: order.get(a, -1))}
-
-
-def _make(alias: str) -> Database:
-    if connections[alias].vendor == "sqlite":
-        from upkeep.backups.sqlite import Sqlite
-
-        return Sqlite(alias, Path(connections[alias].settings_dict["NAME"]))
-    from upkeep.backups.postgresql import Postgresql  # imported late: it needs psycopg2
-
-    return Postgresql(alias)
 
 
 def count_accounts(snapshot: Snapshot) -> int:

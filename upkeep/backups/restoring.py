@@ -24,8 +24,9 @@ from django.db import connections
 
 from upkeep import data_lock
 from upkeep.backups import creating, media_loading, recovering, replaced_sites, targets
+from upkeep.backups.configured import list_databases
 from upkeep.backups.copying import replace_text
-from upkeep.backups.databases import Commit, Database, Unreadable, list_databases, read_identity
+from upkeep.backups.databases import Commit, Database, Unreadable, read_identity
 from upkeep.backups.manifest import KEYS, Manifest, database_file_name
 from upkeep.backups.reporting import ProgressCallback, Report, describe_count, explain_errors
 from upkeep.backups.sqlite import Sqlite

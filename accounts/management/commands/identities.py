@@ -116,7 +116,7 @@ def _get_user(username: str) -> User:
     return user
 
 
-def _with_identities(users: UserQuerySet) -> Iterator[tuple[User, Identity | None]]:
+def _with_identities(users: UserQuerySet[User]) -> Iterator[tuple[User, Identity | None]]:
     last_id = 0
     while batch := list(users.filter(id__gt=last_id).order_by("id")[:_BATCH_SIZE]):
         identities = Identity.objects.in_bulk([user.id for user in batch])

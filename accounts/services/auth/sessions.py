@@ -150,9 +150,11 @@ def _find_owner(claims: RefreshClaims) -> User | None:
     return _select_owner(claims.epoch, claims.family).filter(id=claims.user_id).first()
 
 
-def _select_owner(epoch: int, family: str) -> UserQuerySet:
+def _select_owner(epoch: int, family: str) -> UserQuerySet[User]:
     spent_rows = SpentRefresh.objects.filter(jti=SpentRefresh.family_key(family))
-    users: UserQuerySet = User.objects.active().filter(~Exists(spent_rows), session_epoch=epoch)
+    users: UserQuerySet[User] = User.objects.active().filter(
+        ~Exists(spent_rows), session_epoch=epoch
+    )
     return users
 
 
