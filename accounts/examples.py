@@ -1,7 +1,8 @@
 """Example responses for the OpenAPI schema."""
 
 from hydration.fields import example
-from hydration.shapes import RELATION, USER_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.users import RELATION, USER_EXAMPLE
 
 ACCOUNT = USER_EXAMPLE | {"email": "alice@example.com"}
 

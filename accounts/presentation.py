@@ -13,7 +13,8 @@ from common.ids import created_at
 from common.times import format_time, parse_time
 from grpc_services.clients.accounts import Follow
 from hydration.fields import serialize_shape
-from hydration.shapes import Json, serialize_author, serialize_user
+from hydration.shapes import Json
+from hydration.shapes.users import serialize_author, serialize_user
 
 _MAX_NAMED_FRIENDS = 3  # per suggestion
 _MAX_REPORTED_RECORDS = 5  # the recovery of a stolen account leaves this many

@@ -13,7 +13,7 @@ from accounts.models import User
 from benchmarks import amqp
 from benchmarks.samples import CheckFailed
 from benchmarks.testbed import Testbed
-from hydration.shapes import TWEET_EXAMPLE
+from hydration.shapes.tweets import TWEET_EXAMPLE
 
 _EXCHANGE = "bare"
 _QUEUES = ("bare_feed", "bare_tweets", "bare_search")

@@ -22,7 +22,7 @@ from deploy.local.readiness import connect
 from grpc_services.channels import channel
 from grpc_services.generated import tweet_service_pb2 as pb
 from grpc_services.generated.tweet_service_pb2_grpc import TweetStub
-from hydration.shapes import TWEET_EXAMPLE
+from hydration.shapes.tweets import TWEET_EXAMPLE
 
 _POST_SQL = """
 WITH event AS (

@@ -37,7 +37,8 @@ from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import MENTIONED, Marks, Tweet
 from hydration.polls import Ballot
-from hydration.shapes import MARKS, serialize_author, serialize_facts, serialize_recipients
+from hydration.shapes.tweets import MARKS, serialize_facts, serialize_recipients
+from hydration.shapes.users import serialize_author
 from hydration.visibility import Audience, audience_of
 
 VERSION = 4

@@ -7,7 +7,8 @@ import orjson
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair
 from hydration.read import load_people
-from hydration.shapes import Json, serialize_user
+from hydration.shapes import Json
+from hydration.shapes.users import serialize_user
 from hydration.visibility import NO_RELATION
 
 

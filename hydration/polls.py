@@ -33,7 +33,7 @@ def may_see_results(poll: Poll, ballot: Ballot) -> bool:
 
 
 def serialize_poll(poll: Poll, ballot: Ballot = NO_BALLOT) -> dict[str, Any]:
-    """Returns the API's JSON, which `hydration.shapes.PollSerializer` describes."""
+    """Returns the API's JSON, which `hydration.shapes.tweets.PollSerializer` describes."""
     has_results = may_see_results(poll, ballot)
     return {
         "options": [

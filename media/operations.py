@@ -7,7 +7,7 @@ from grpc_services.clients.media import Attachment
 from grpc_services.domain.confirmed_email import check_may_post
 from grpc_services.domain.link_previews import LinkPreview, as_card
 from hydration.fields import serialize_shape
-from hydration.shapes import LINK_PREVIEW
+from hydration.shapes.tweets import LINK_PREVIEW
 from media import selectors, serializers
 from media.models import Media, State
 from media.services import changes, links, uploading

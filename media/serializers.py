@@ -9,7 +9,7 @@ from common.http.multipart import FileField
 from common.http.serializers import OptionField, StrictSerializer, TextField
 from common.limits.media import MAX_ALT_LENGTH
 from common.text.length import MAX_CHARACTERS
-from hydration.shapes import AttachmentSerializer, LinkPreviewSerializer
+from hydration.shapes.tweets import AttachmentSerializer, LinkPreviewSerializer
 from media.services.claims import FIELD_BY_PURPOSE
 
 

@@ -7,7 +7,9 @@ from common.idempotency import key_header
 from common.ids import require_id
 from common.tokens.suspension import read_token
 from hydration.fields import example, serialize_shape
-from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.tweets import TWEET_EXAMPLE
+from hydration.shapes.users import AUTHOR_EXAMPLE
 from moderation import selectors, serializers
 from moderation.models import Reason
 from moderation.services import deciding, reporting

@@ -18,7 +18,8 @@ from common.http.serializers import (
 )
 from common.ids import ID_PATTERN
 from grpc_services.domain.constants import ApiNotificationKind
-from hydration.shapes import TweetSerializer, UserSerializer
+from hydration.shapes.tweets import TweetSerializer
+from hydration.shapes.users import UserSerializer
 from notifications import models
 
 KINDS: tuple[ApiNotificationKind, ...] = get_args(ApiNotificationKind)

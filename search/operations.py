@@ -7,7 +7,8 @@ import orjson
 
 from common.errors import Invalid
 from common.http.pagination import DEFAULT_LIMIT
-from hydration.shapes import TWEET_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.tweets import TWEET_EXAMPLE
 from operations.declaring import SignedIn, operation
 from search import selectors
 from search.index import RESULT_WINDOW

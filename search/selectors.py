@@ -18,7 +18,8 @@ from common.times import format_time, parse_time
 from hydration.assembly import HydratedTweet
 from hydration.filters import apply_filters
 from hydration.read import load, load_people
-from hydration.shapes import FACTS, Json
+from hydration.shapes import Json
+from hydration.shapes.tweets import FACTS
 from hydration.visibility import People
 from search import cursor as cursors
 from search.index import Hit, HitPage, Position, current_hour, index

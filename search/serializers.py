@@ -9,7 +9,7 @@ from rest_framework import serializers
 from common.http.pagination import LimitField, NumberField
 from common.http.query_flags import QueryFlagField
 from common.http.serializers import TextField
-from hydration.shapes import FACTS, TWEET, TweetSerializer
+from hydration.shapes.tweets import FACTS, TWEET, TweetSerializer
 from search.cursor import MAX_LENGTH
 from search.index import RESULT_WINDOW
 from search.parsing.expressions import MAX_DEPTH, MAX_TERMS

@@ -7,7 +7,8 @@ from accounts.serializers import DismissalBody
 from common.http.pagination import DEFAULT_LIMIT
 from common.ids import require_id
 from common.text.tags import require_hashtag
-from hydration.shapes import AUTHOR_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.users import AUTHOR_EXAMPLE
 from operations import responses
 from operations.declaring import SignedIn, operation
 

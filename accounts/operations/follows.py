@@ -10,7 +10,8 @@ from common.errors import NotFound
 from common.http.pagination import DEFAULT_LIMIT, Page, read_cursor
 from common.ids import require_id
 from hydration.fields import example
-from hydration.shapes import USER_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.users import USER_EXAMPLE
 from operations import responses
 from operations.declaring import OptionalAuth, SignedIn, operation
 

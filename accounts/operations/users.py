@@ -12,7 +12,8 @@ from accounts.serializers import ProfilesQuery
 from common.http.lookups import read_ids
 from grpc_services.clients.accounts import User
 from hydration.read import load_people
-from hydration.shapes import AUTHOR_EXAMPLE, Json, serialize_user
+from hydration.shapes import Json
+from hydration.shapes.users import AUTHOR_EXAMPLE, serialize_user
 from operations import responses
 from operations.declaring import NoToken, OptionalAuth, SignedIn, operation
 

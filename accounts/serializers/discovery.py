@@ -11,10 +11,7 @@ from common.http.serializers import (
     StrictSerializer,
     TextField,
 )
-from hydration.shapes import (
-    AuthorSerializer,
-    UserSerializer,
-)
+from hydration.shapes.users import AuthorSerializer, UserSerializer
 
 
 class SuggestionsQuery(serializers.Serializer[Any]):

@@ -12,7 +12,7 @@ from common.http.serializers import (
     TextField,
 )
 from hydration.fields import ID, TIME, Field, ShapeSerializer
-from hydration.shapes import USER_EXAMPLE, UserSerializer
+from hydration.shapes.users import USER_EXAMPLE, UserSerializer
 
 MAX_MUTE_SECONDS = 10 * 365 * 24 * 3600
 

@@ -21,7 +21,7 @@ from common.ids import MAX_USERNAME_DIGITS
 from common.limits.passwords import MAX_LENGTH as MAX_PASSWORD_LENGTH
 from common.limits.passwords import MAX_UNNORMALIZED_LENGTH
 from common.limits.passwords import MIN_LENGTH as MIN_PASSWORD_LENGTH
-from hydration.shapes import UserSerializer
+from hydration.shapes.users import UserSerializer
 
 MAX_CODE_LENGTH = 100
 MAX_CREDENTIAL_LENGTH = 30_000

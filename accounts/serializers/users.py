@@ -29,10 +29,7 @@ from grpc_services.domain.constants import (
     QuotePolicy,
     ReplyPolicy,
 )
-from hydration.shapes import (
-    AuthorSerializer,
-    UserSerializer,
-)
+from hydration.shapes.users import AuthorSerializer, UserSerializer
 
 
 class ProfileFieldBody(StrictSerializer):

@@ -8,7 +8,9 @@ from common.http.filtered_pages import Bounds, LowerBoundsQuery
 from common.http.pagination import DEFAULT_LIMIT
 from common.ids import MAX_ID, require_id
 from grpc_services.clients.notifications import Kind, Unread
-from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.tweets import TWEET_EXAMPLE
+from hydration.shapes.users import USER_EXAMPLE
 from notifications import lists, selectors, serializers, services
 from notifications.models import KINDS
 from notifications.pages import read_page, serialize_page

@@ -7,7 +7,9 @@ from common.errors import no_such
 from common.http.filtered_pages import Bounds, LowerBoundsQuery
 from common.http.pagination import DEFAULT_LIMIT, BoundedQuery, serialize_cursors
 from common.ids import require_id
-from hydration.shapes import TWEET_EXAMPLE, USER_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.tweets import TWEET_EXAMPLE
+from hydration.shapes.users import USER_EXAMPLE
 from notifications import policy, requests, serializers, services
 from notifications.models import RULES, Policy, Verdict
 from operations import responses

@@ -5,12 +5,8 @@ from typing import Any
 from rest_framework import serializers
 
 from common.database.transactions import aliases
-from hydration.shapes import (
-    AttachmentSerializer,
-    LinkPreviewSerializer,
-    PollSerializer,
-    ProfileFieldSerializer,
-)
+from hydration.shapes.tweets import AttachmentSerializer, LinkPreviewSerializer, PollSerializer
+from hydration.shapes.users import ProfileFieldSerializer
 from messaging.models import OutboxEvent
 
 

@@ -17,7 +17,9 @@ from common.http.pagination import (
 )
 from common.ids import MAX_ID, require_id
 from grpc_services.domain.constants import MAX_RECIPIENTS
-from hydration.shapes import AUTHOR_EXAMPLE, TWEET_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.tweets import TWEET_EXAMPLE
+from hydration.shapes.users import AUTHOR_EXAMPLE
 from operations import responses
 from operations.declaring import SignedIn, operation
 from tweets import chats, examples, serializers, services

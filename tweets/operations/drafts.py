@@ -11,7 +11,8 @@ from common.ids import parse_id, require_id
 from common.times import format_time, parse_time
 from grpc_services.clients import media
 from grpc_services.domain.confirmed_email import check_may_post
-from hydration.shapes import TWEET_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.tweets import TWEET_EXAMPLE
 from operations import responses
 from operations.declaring import SignedIn, operation
 from tweets import examples, serializers

@@ -17,7 +17,8 @@ from common.times import format_time
 from grpc_services.clients import accounts
 from hydration.filters import drop_muted_hashtags
 from hydration.read import load_people
-from hydration.shapes import TWEET_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.tweets import TWEET_EXAMPLE
 from operations import responses
 from operations.declaring import OptionalAuth, SignedIn, operation
 from tweets import examples, selectors, serializers, tag_history, trending_tweets, trends

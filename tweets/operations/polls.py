@@ -8,7 +8,8 @@ from common.http.filtered_pages import Bounds, fill_page
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, serialize_cursors
 from common.ids import require_id
 from hydration.people import serialize_people
-from hydration.shapes import USER_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.users import USER_EXAMPLE
 from operations import responses
 from operations.declaring import SignedIn, operation
 from tweets import examples, permissions, selectors, serializers, services

@@ -3,7 +3,7 @@
 from typing import Unpack
 
 from common.http.pagination import PageQuery
-from hydration.shapes import TWEET_EXAMPLE
+from hydration.shapes.tweets import TWEET_EXAMPLE
 from operations import responses
 from operations.declaring import Declare, Options, operation
 from tweets import examples, serializers

@@ -12,7 +12,8 @@ from common.http.serializers import (
     StrictSerializer,
 )
 from grpc_services.domain.constants import MAX_RECIPIENTS
-from hydration.shapes import AuthorSerializer, TweetSerializer
+from hydration.shapes.tweets import TweetSerializer
+from hydration.shapes.users import AuthorSerializer
 from tweets.serializers.listings import TweetsAnswer
 
 

@@ -17,10 +17,7 @@ from common.http.serializers import (
 from common.text.length import MAX_CHARACTERS, MAX_THREAD_POSTS
 from common.times import format_time, parse_time
 from grpc_services.clients.tweets import Visibility
-from hydration.shapes import (
-    AttachmentSerializer,
-    TweetSerializer,
-)
+from hydration.shapes.tweets import AttachmentSerializer, TweetSerializer
 from tweets.serializers.tweets import PostBody, recipients_field
 
 _PARTS_HELP = "the tweets in their order; errors name a part's field as `parts[0].content`"

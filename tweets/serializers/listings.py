@@ -11,7 +11,7 @@ from common.http.serializers import (
     OptionField,
     TextField,
 )
-from hydration.shapes import TweetSerializer
+from hydration.shapes.tweets import TweetSerializer
 
 MAX_QUERIED_TAGS = 10
 

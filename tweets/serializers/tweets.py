@@ -33,14 +33,14 @@ from grpc_services.domain.constants import (
     ReplyPolicy,
 )
 from hydration.fields import TEXT_OR_EMPTY, TEXTS, TIME, Field, ShapeSerializer
-from hydration.shapes import (
+from hydration.shapes.tweets import (
     ATTACHMENTS,
     ATTRIBUTE_FIELDS,
     ENTITIES_KIND,
     TWEET_EXAMPLE,
     TweetSerializer,
-    UserSerializer,
 )
+from hydration.shapes.users import UserSerializer
 
 _CONTENT_HELP = (
     f"up to {settings.TWEET_LENGTH} characters by twitter-text's weights: a link counts 23, an "

@@ -12,7 +12,8 @@ from django.utils.translation import gettext as _
 
 from accounts import operations as accounts
 from common.errors import OUTAGES, Invalid, Malformed, NotFound, ServiceError, Unauthenticated
-from hydration.shapes import ATTRIBUTE_FIELDS, Json
+from hydration.shapes import Json
+from hydration.shapes.tweets import ATTRIBUTE_FIELDS
 from operations.responses import ThreadPage
 from tweets import operations as tweets
 from web.forms import languages, recipients, uploading

@@ -20,16 +20,13 @@ from hydration.codec import (
     original_of,
 )
 from hydration.fields import ShapeSerializer, serialize_shape
-from hydration.shapes import (
+from hydration.shapes.tweets import MARKS, TWEET_EXAMPLE, TweetSerializer, serialize_facts
+from hydration.shapes.users import (
     AUTHOR_EXAMPLE,
-    MARKS,
-    TWEET_EXAMPLE,
     USER_EXAMPLE,
     AuthorSerializer,
-    TweetSerializer,
     UserSerializer,
     serialize_author,
-    serialize_facts,
 )
 from tests.support.samples.shown_tweets import WHEN, shown_tweet
 

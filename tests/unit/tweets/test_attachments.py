@@ -6,7 +6,7 @@ import pytest
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from hydration.shapes import AttachmentSerializer
+from hydration.shapes.tweets import AttachmentSerializer
 from media.models import Media
 from media.services import changes
 from tests.support.factories import FollowFactory

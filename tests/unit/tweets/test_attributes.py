@@ -12,7 +12,7 @@ from rest_framework.test import APIClient
 
 from common.database.transactions import alias
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
-from hydration.shapes import FACTS
+from hydration.shapes.tweets import FACTS
 from tests.support.features.drafts import DRAFTS, body_of, make_due, save, schedule
 from tests.support.features.jobs import export, run_jobs, start_import
 from tests.support.fixture_types import Drain
@@ -40,7 +40,7 @@ DECLARED: dict[str, Collection[str]] = {
     "tweets/models/tweets.py:Tweet": [column.name for column in Tweet._meta.fields],
     "tweets/models/tweets.py:TweetVersion": [column.name for column in TweetVersion._meta.fields],
     "tweets/serializers/tweets.py:EditBody": list(EditBody().fields),
-    "hydration/shapes.py:FACTS": [fact.name for fact in FACTS],
+    "hydration/shapes/tweets.py:FACTS": [fact.name for fact in FACTS],
     "tests/support/samples/attributes.py:SAMPLES": SAMPLES,
 }
 

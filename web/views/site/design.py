@@ -10,7 +10,9 @@ from django.http import HttpResponse
 from django.utils.translation import gettext as _
 
 from common.errors import NotFound
-from hydration.shapes import AUTHOR_EXAMPLE, RELATION_EXAMPLE, TWEET_EXAMPLE, USER_EXAMPLE, Json
+from hydration.shapes import Json
+from hydration.shapes.tweets import TWEET_EXAMPLE
+from hydration.shapes.users import AUTHOR_EXAMPLE, RELATION_EXAMPLE, USER_EXAMPLE
 from operations.json_types import Tweet
 from web.display.avatars import drawn_avatar_of
 from web.display.cards import render_cards

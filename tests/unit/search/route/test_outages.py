@@ -7,7 +7,7 @@ import pytest
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from hydration.shapes import FACTS
+from hydration.shapes.tweets import FACTS
 from tests.support.channels import CLOSED_PORT
 from tests.support.features.search import Ask
 from tweets.models import Tweet

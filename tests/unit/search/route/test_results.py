@@ -10,7 +10,7 @@ from elasticsearch.dsl import connections
 
 from accounts.models import User
 from accounts.services import block, suspend
-from hydration.shapes import FACTS
+from hydration.shapes.tweets import FACTS
 from tests.support.features.search import Ask
 from tests.support.fixture_types import Drain, SignIn
 from tweets.models import Tweet
