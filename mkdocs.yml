@@ -85,6 +85,7 @@ nav:
       - api/moderation.md
       - api/archives.md
       - api/federation.md
+      - api/grpc.md
       - apps.md
   - Contributors:
       - architecture.md

@@ -7,6 +7,7 @@ which every release treats as an outage: a request gets a 503, and a worker keep
 from django.conf import settings
 
 from grpc_services.credentials import Metadata
+from grpc_services.generated import tweet_service_pb2, user_service_pb2
 
 KEY = "site-version"
 REMEDY = "stop all processes of the site, and start them with one version"
@@ -14,18 +15,10 @@ REMEDY = "stop all processes of the site, and start them with one version"
 # The public interface, which other programs call without a version. Earlier releases send none
 # either, so such a caller gets no other method.
 PUBLIC_METHODS = frozenset(
-    {
-        "/user_service.User/GetUser",
-        "/user_service.User/GetUsers",
-        "/user_service.User/IncrementTweets",
-        "/user_service.User/GetRelations",
-        "/user_service.User/GetFollowers",
-        "/user_service.User/GetFollowing",
-        "/user_service.User/GetFollowerIds",
-        "/tweet_service.Tweet/GetTweets",
-        "/tweet_service.Tweet/GetAuthorTweets",
-        "/tweet_service.Tweet/ListTweets",
-    }
+    f"/{service.full_name}/{method.name}"
+    for module in (user_service_pb2, tweet_service_pb2)
+    for service in module.DESCRIPTOR.services_by_name.values()
+    for method in service.methods
 )
 _STANDARD_PREFIXES = ("/grpc.health.", "/grpc.reflection.")
 _MAX_VERSION_LENGTH = 60

@@ -221,7 +221,11 @@ def _split_into_thread(
     tweet: ImportedTweet, groups: Sequence[Sequence[int]]
 ) -> Iterator[ImportedTweet]:
     """Yields the tweet, and replies for any text and media that do not fit into it."""
-    post, rest, number = replace(tweet, media_ids=groups[0] if groups else ()), tweet.content, 1
+    post, rest, number = (
+        replace(tweet, media_ids=tuple(groups[0]) if groups else ()),
+        tweet.content,
+        1,
+    )
     while len(rest) > MAX_CONTENT_LENGTH:
         space = max(
             rest.rfind(separator, MAX_CONTENT_LENGTH // 2, MAX_CONTENT_LENGTH)
@@ -234,7 +238,7 @@ def _split_into_thread(
     yield replace(post, content=rest)
     for number, ids in enumerate(groups[1:], 2):
         post = replace(
-            _reply_to(post, attachments.continuation_key(tweet.key, number)), media_ids=ids
+            _reply_to(post, attachments.continuation_key(tweet.key, number)), media_ids=tuple(ids)
         )
         yield post
 

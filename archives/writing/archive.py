@@ -21,7 +21,7 @@ from common.errors import no_such
 from common.limits.media import MEGABYTE
 from common.storage.stored_files import open_seekable
 from common.times import format_time, parse_time
-from grpc_services.clients import own_data
+from grpc_services.clients import accounts, own_data
 from grpc_services.clients.own_data import Row
 from grpc_services.domain.constants import PROFILE_TEXTS
 
@@ -168,7 +168,7 @@ class Archive:
 
     @cached_property
     def _site_name(self) -> str:
-        return own_data.get_site_name()
+        return accounts.get_site_name_and_icon()[0]
 
     def _add(self, name: str, content: bytes) -> None:
         self._zip.writestr(self._make_zip_info(name), content)

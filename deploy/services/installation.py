@@ -42,6 +42,7 @@ _MEGABYTES = {
     "xvfb": 240,
     "firefox": 570,
     "geckodriver": 10,
+    "grpcurl": 30,
     "page-fonts": 30,
     "curl": 10,
     "openssl": 10,
@@ -115,8 +116,8 @@ def _plan(names: Sequence[str], apt: packages.Apt) -> list[Step]:
             conda.download_program(name, package="seaweedfs", program="weed")
         elif name == "new-caddy":
             conda.download_program(name, package="caddy>=2.11", program="caddy")
-        elif name == "geckodriver":
-            conda.download_program(name, package="geckodriver", program="geckodriver")
+        elif name in ("geckodriver", "grpcurl"):
+            conda.download_program(name, package=name, program=name)
         elif name == "rabbitmq4":
             rabbitmq4.download()
         elif name == "pasture":

@@ -48,6 +48,6 @@ EXTRA_PROGRAMS = (
     *("postgres", "redis-server", "redis-cli", "haproxy", "caddy", "nginx", "pgbouncer"),
     *("promtool", "chromium", "fonts", "curl", "openssl", "ps"),
 )
-LONG_TEST_PROGRAMS = ("new-caddy", "systemd-analyze", "weed", "whole-chromium")
+LONG_TEST_PROGRAMS = ("grpcurl", "new-caddy", "systemd-analyze", "weed", "whole-chromium")
 # Only the long tests of `tests/browser` need these.
 OTHER_BROWSER_PROGRAMS = ("WebKitWebDriver", "MiniBrowser", "Xvfb", "firefox-esr", "geckodriver")

@@ -42,6 +42,7 @@ DOWNLOADS = {
     "xvfb": ("Xvfb",),
     "firefox": ("firefox-esr",),
     "geckodriver": ("geckodriver",),
+    "grpcurl": ("grpcurl",),
     "page-fonts": ("fonts",),
     "curl": ("curl",),
     "openssl": ("openssl",),
@@ -66,7 +67,7 @@ BROWSERS = ("chromium", "whole-chromium")
 FROM_NPM = ("megalodon", "http_ece", "fedify", "oidc-provider", "browser-compat")
 FROM_PYPI = ("toot", "mastodon_py", "pasture")
 CLIENTS = (*FROM_PYPI, *FROM_NPM)
-FROM_CONDA = ("seaweedfs", "rabbitmq4", "new-caddy", "geckodriver")
+FROM_CONDA = ("seaweedfs", "rabbitmq4", "new-caddy", "geckodriver", "grpcurl")
 DOWNLOAD_BY_PROGRAM = {name: download for download, names in DOWNLOADS.items() for name in names}
 
 _ONLY_FOR_HOSTS = ("ip", "nft", "etcd")
@@ -104,8 +105,8 @@ def describe_missing(name: str) -> str:
         return f"weed is missing: put SeaweedFS on PATH, or install micromamba and run {command}"
     if name == "new-caddy":
         return f"a current Caddy is missing: install micromamba and run {command}"
-    if name == "geckodriver":
-        return f"geckodriver is missing: put it on PATH, or install micromamba and run {command}"
+    if name in ("geckodriver", "grpcurl"):
+        return f"{name} is missing: put it on PATH, or install micromamba and run {command}"
     if DOWNLOAD_BY_PROGRAM.get(name) == "rabbitmq4":
         return "RabbitMQ 4 is missing: install micromamba, with which `make hosts` downloads it"
     if name == "patroni":

@@ -6,10 +6,10 @@ from federation.models import Actor
 from federation.selectors import policies
 
 
-def find_undeliverable(user_ids: Collection[int]) -> list[int]:
+def find_undeliverable(user_ids: Collection[int]) -> set[int]:
     """Returns the people with a host that the site may not talk to.
 
     A dead host is no reason, because a direct message is queued even for that.
     """
     actors = Actor.objects.filter(id__in=user_ids).defer("profile")
-    return sorted(policies.find_barred_actors(actors))
+    return set(policies.find_barred_actors(actors))

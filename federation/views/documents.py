@@ -12,13 +12,13 @@ from federation.selectors import entries
 from federation.services import keys
 from federation.views.collections import serialize_replies
 from federation.views.serving import Reader, for_servers, respond
-from grpc_services.clients import sharing, tweets
+from grpc_services.clients import accounts, sharing, tweets
 
 
 @for_servers("GET", "HEAD")
 def site_actor(request: HttpRequest) -> HttpResponse:
     """Serves everybody. Otherwise two servers that require signatures could never meet."""
-    name, icon_path = sharing.get_site_name_and_icon()
+    name, icon_path = accounts.get_site_name_and_icon()
     return respond(
         local_actors.serialize_site(
             name=name, icon_path=icon_path, pem=keys.get_public_pem(SITE_ID)

@@ -31,13 +31,14 @@ def sources_of(viewer_id: int) -> Sources:
 
 def newest_entries(sources: Sources, *, limit: int, before_id: int | None = None) -> list[int]:
     """Returns the entries below `before_id`, newest first. `limit` is 1,000 at most."""
-    return tweets.get_entry_ids(
+    entries = tweets.get_author_tweets(
         sources.author_ids,
         viewer_id=sources.viewer_id,
         tags=sources.tags,
         before_id=before_id,
         limit=limit,
     )
+    return [entry.id for entry in entries]
 
 
 def entries_of(author_id: int, *, viewer_id: int | None = None) -> list[int]:

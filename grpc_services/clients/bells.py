@@ -4,8 +4,7 @@ from collections.abc import Collection
 from typing import NamedTuple
 
 from grpc_services.clients import accounts
-from grpc_services.clients.calls import call
-from grpc_services.generated import user_service_pb2 as pb
+from grpc_services.rpcs import rpc
 
 MAX_BELLS = 1000  # in one response
 
@@ -15,10 +14,6 @@ class Bell(NamedTuple):
     follower_id: int
 
 
+@rpc(accounts.SERVICE, idempotent=True)
 def list_bells(author_ids: Collection[int], *, after_id: int = 0) -> list[Bell]:
     """Returns the first bells of up to 1,000 authors, in order, for followers above `after_id`."""
-    if not author_ids:
-        return []
-    request = pb.GetBellsReq(user_ids=map(str, author_ids), cursor=after_id)
-    response = call(accounts.stub().GetBells, request, accounts.SERVICE)
-    return list(map(Bell, response.user_ids, response.follower_ids, strict=True))

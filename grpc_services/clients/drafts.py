@@ -2,22 +2,16 @@
 
 from collections.abc import Collection
 
-from grpc_services.clients.calls import call_batches
-from grpc_services.clients.tweets import SERVICE, stub
-from grpc_services.generated import tweet_service_pb2 as pb
+from grpc_services.clients.calls import MAX_IDS
+from grpc_services.clients.tweets import SERVICE
+from grpc_services.rpcs import rpc
 
 
+@rpc(SERVICE, idempotent=True, batch=MAX_IDS)
 def find_failed(draft_ids: Collection[int]) -> set[int]:
     """Returns the scheduled drafts that failed to post, and have not been changed since."""
-    responses = call_batches(
-        stub().FindFailedDrafts, lambda ids: pb.AmongIds(ids=map(str, ids)), draft_ids, SERVICE
-    )
-    return {int(id) for response in responses for id in response.ids}
 
 
+@rpc(SERVICE, idempotent=True, batch=MAX_IDS)
 def find_drafted_media(media_ids: Collection[int]) -> set[int]:
     """Returns the uploads that are attached to a draft."""
-    responses = call_batches(
-        stub().FindDraftedMedia, lambda ids: pb.AmongIds(ids=map(str, ids)), media_ids, SERVICE
-    )
-    return {int(id) for response in responses for id in response.ids}

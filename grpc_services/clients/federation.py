@@ -1,14 +1,10 @@
-"""The gRPC client of the federation service."""
+"""The calls to the federation service."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from functools import cache
 
-from grpc_services.channels import channel
-from grpc_services.clients.calls import call, call_batches
-from grpc_services.generated import federation_service_pb2 as pb
-from grpc_services.generated.federation_service_pb2_grpc import FederationStub
-from grpc_services.mapping import Mapper
+from grpc_services.clients.calls import MAX_IDS
+from grpc_services.rpcs import rpc
 
 SERVICE = "federation"
 
@@ -31,45 +27,21 @@ class RemoteActor:
     is_reachable: bool  # its host is not barred, and has not suspended it
 
 
-LOOKUP_RESULT = Mapper(LookupResult, pb.LookupResultStruct)
-ACTOR = Mapper(RemoteActor, pb.RemoteActorStruct)
-
-
+@rpc(SERVICE, idempotent=True, batch=MAX_IDS)
 def look_up_for_import(queries: Sequence[str], *, user_id: int) -> list[LookupResult]:
     """Returns the ready results for handles and URLs of posts. Call it again for the others."""
-    responses = call_batches(
-        stub().LookUpForImport,
-        lambda batch: pb.LookUpForImportReq(user_id=str(user_id), queries=batch),
-        queries,
-        SERVICE,
-    )
-    return [
-        LOOKUP_RESULT.from_proto(result) for response in responses for result in response.results
-    ]
 
 
+@rpc(SERVICE, idempotent=True)
 def has_delivery_backlog() -> bool:
-    return bool(call(stub().GetBacklog, pb.GetBacklogReq(), SERVICE).has_backlog)
+    """Returns whether deliveries to other servers are overdue."""
 
 
+@rpc(SERVICE, idempotent=True, batch=MAX_IDS)
 def find_undeliverable(user_ids: Collection[int]) -> set[int]:
     """Returns the remote people to whom the rules for hosts let the site send nothing."""
-    responses = call_batches(
-        stub().FindUndeliverable,
-        lambda ids: pb.FindUndeliverableReq(user_ids=map(str, ids)),
-        user_ids,
-        SERVICE,
-    )
-    return {int(id) for response in responses for id in response.user_ids}
 
 
+@rpc(SERVICE, idempotent=True, batch=MAX_IDS)
 def get_actors(user_ids: Collection[int]) -> dict[int, RemoteActor]:
-    responses = call_batches(
-        stub().GetActors, lambda ids: pb.GetActorsReq(user_ids=map(str, ids)), user_ids, SERVICE
-    )
-    return {int(row.id): ACTOR.from_proto(row) for response in responses for row in response.actors}
-
-
-@cache
-def stub() -> FederationStub:
-    return FederationStub(channel(SERVICE))
+    """Returns the actors of the remote people among the users."""

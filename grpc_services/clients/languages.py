@@ -4,8 +4,8 @@ from collections.abc import Collection
 
 from common.languages import default_language, has_several_languages, offered_or_default
 from grpc_services.clients import accounts
-from grpc_services.clients.calls import call_batches
-from grpc_services.generated import user_service_pb2 as pb
+from grpc_services.clients.calls import MAX_IDS
+from grpc_services.rpcs import rpc
 
 
 def get_page_languages(user_ids: Collection[int]) -> dict[int, str]:
@@ -13,11 +13,9 @@ def get_page_languages(user_ids: Collection[int]) -> dict[int, str]:
     languages = dict.fromkeys(user_ids, default_language())
     if not has_several_languages():
         return languages
-    for response in call_batches(
-        accounts.stub().GetPageLanguages,
-        lambda ids: pb.GetPageLanguagesReq(user_ids=map(str, ids)),
-        user_ids,
-        accounts.SERVICE,
-    ):
-        languages |= {int(id): offered_or_default(code) for id, code in response.languages.items()}
-    return languages
+    return languages | {id: offered_or_default(code) for id, code in find_choices(user_ids).items()}
+
+
+@rpc(accounts.SERVICE, idempotent=True, batch=MAX_IDS)
+def find_choices(user_ids: Collection[int]) -> dict[int, str]:
+    """Returns the language of each user who has chosen one."""

@@ -1,4 +1,4 @@
-"""The gRPC client of the media service, for the holders of uploads: tweets and profiles.
+"""The calls to the media service, for the holders of uploads: tweets and profiles.
 
 A holder stores a copy of each `Attachment`, so reads never call the media service. The holder's
 rows alone decide whether an upload is in use, so a crash at any step leaves nothing to repair.
@@ -19,19 +19,20 @@ rows alone decide whether an upload is in use, so a crash at any step leaves not
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache
 from typing import Any, Literal
 
+import msgspec
 import orjson
 
 from common import file_urls
 from common.limits import media
-from grpc_services.channels import channel
-from grpc_services.clients.calls import call, call_batches
-from grpc_services.generated import media_service_pb2 as pb
-from grpc_services.generated.media_service_pb2_grpc import MediaStub
+from grpc_services.clients.calls import MAX_IDS
+from grpc_services.rpcs import rpc
 
 SERVICE = "media"
+# The extra time of a call that decodes an image. An image from another server may wait twice.
+DECODING_SECONDS = media.DECODER_WAIT_SECONDS + media.DECODER_IMAGE_SECONDS
+REMOTE_DECODING_SECONDS = media.DECODER_WAIT_SECONDS + DECODING_SECONDS
 
 type Purpose = Literal["tweet", "avatar", "header"]
 
@@ -69,6 +70,7 @@ class Attachment:
         }
 
 
+@rpc(SERVICE, idempotent=True)
 def claim(ids: Sequence[int], *, owner_id: int, purpose: Purpose) -> tuple[Attachment, ...]:
     """Claims the owner's uploads, and returns them in the order of the ids.
 
@@ -78,27 +80,16 @@ def claim(ids: Sequence[int], *, owner_id: int, purpose: Purpose) -> tuple[Attac
     uploads, or if an upload is unknown, belongs to another user, is listed twice, is not ready or
     was made for another purpose.
     """
-    request = pb.ClaimReq(ids=map(str, ids), owner_id=str(owner_id), purpose=purpose)
-    return load(call(stub().Claim, request, SERVICE).attachments)
 
 
+@rpc(SERVICE, idempotent=True)
 def keep_for_history(ids: Collection[int], *, tweet_id: int, visibility: str) -> None:
     """Has the media service keep the uploads that an edit added or removed, for the history."""
-    request = pb.KeepForHistoryReq(ids=map(str, ids), tweet_id=str(tweet_id), visibility=visibility)
-    call(stub().KeepForHistory, request, SERVICE)
 
 
+@rpc(SERVICE, idempotent=True, batch=MAX_IDS)
 def get_attachments(ids: Collection[int]) -> dict[int, Attachment | None]:
     """Returns the current state of each upload, or None if it is permanently gone."""
-    responses = call_batches(
-        stub().GetAttachments, lambda batch: pb.GetAttachmentsReq(ids=map(str, batch)), ids, SERVICE
-    )
-    attachments = {
-        attachment.id: attachment
-        for response in responses
-        for attachment in load(response.attachments)
-    }
-    return {id: attachments.get(id) for id in ids}
 
 
 def refresh_copies(
@@ -112,11 +103,9 @@ def refresh_copies(
     return tuple(new if new.version >= copy.version else copy for copy, new in pairs if new)
 
 
+@rpc(SERVICE, idempotent=True, extra_seconds=DECODING_SECONDS)
 def render_logo(logo: bytes) -> dict[str, bytes]:
     """Returns the site's logo as a PNG of each kind. Raises `Invalid` for an unusable file."""
-    seconds = media.DECODER_WAIT_SECONDS + media.DECODER_IMAGE_SECONDS
-    request = pb.RenderLogoReq(logo=logo)
-    return dict(call(stub().RenderLogo, request, SERVICE, extra_seconds=seconds).pngs)
 
 
 def dump(attachments: Sequence[Attachment]) -> str:
@@ -126,9 +115,7 @@ def dump(attachments: Sequence[Attachment]) -> str:
 
 def load(stored: str | None) -> tuple[Attachment, ...]:
     """Reads the result of `dump`."""
-    if not stored:
-        return ()
-    return tuple(Attachment(**values) for values in orjson.loads(stored))
+    return msgspec.json.decode(stored, type=tuple[Attachment, ...]) if stored else ()
 
 
 def dump_one(attachment: Attachment | None) -> str:
@@ -137,8 +124,3 @@ def dump_one(attachment: Attachment | None) -> str:
 
 def load_one(stored: str) -> Attachment | None:
     return load(stored)[0] if stored else None
-
-
-@cache
-def stub() -> MediaStub:
-    return MediaStub(channel(SERVICE))

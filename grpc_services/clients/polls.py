@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
+import msgspec
 import orjson
 
 from grpc_services.domain import constants
@@ -43,13 +44,4 @@ def dump(poll: Poll | None) -> str:
 
 def load(stored: str | bytes | None) -> Poll | None:
     """Reads the result of `dump`."""
-    if not stored:
-        return None
-    values = orjson.loads(stored)
-    return Poll(
-        options=tuple(values.pop("options")),
-        votes=tuple(values.pop("votes")),
-        exact_names=tuple(values.pop("exact_names", ())),
-        expires_at=datetime.fromisoformat(values.pop("expires_at")),
-        **values,
-    )
+    return msgspec.json.decode(stored, type=Poll) if stored else None

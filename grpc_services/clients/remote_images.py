@@ -12,11 +12,9 @@ import re
 from collections.abc import Collection
 from typing import Literal, NamedTuple
 
-from common.limits import media as media_limits
 from grpc_services.clients import media, tweets
-from grpc_services.clients.calls import call, call_batches
-from grpc_services.generated import media_service_pb2, tweet_service_pb2
-from grpc_services.mapping import Mapper
+from grpc_services.clients.calls import MAX_IDS
+from grpc_services.rpcs import rpc
 
 # `animated` is an animation beside other images, which no tweet may have.
 Outcome = Literal["stored", "failed", "banned", "animated"]
@@ -28,14 +26,16 @@ class WantedImage(NamedTuple):
     url: str
     may_be_animated: bool  # or a video, because it is the only file that the post shows
 
+    @property
+    def focus(self) -> tuple[float, float]:
+        """The focal point that `with_focus` has written into the URL, or else the centre."""
+        match = _FOCUS.search(self.url)
+        return (float(match[1]), float(match[2])) if match else (0.0, 0.0)
+
 
 class UploadResult(NamedTuple):
     state: Literal[Outcome, "unknown", "processing", "busy"]
     media_id: int = 0
-
-
-WANTED = Mapper(WantedImage, tweet_service_pb2.WantedImageStruct)
-RESULT = Mapper(UploadResult, media_service_pb2.UploadRemoteImageRes)
 
 
 def with_focus(url: str, x: float, y: float) -> str:
@@ -46,51 +46,32 @@ def with_focus(url: str, x: float, y: float) -> str:
     return f"{url}#focus={x:.2f},{y:.2f}"
 
 
+@rpc(tweets.SERVICE, idempotent=True)
 def list_wanted(tweet_id: int) -> list[WantedImage]:
-    request = tweet_service_pb2.ListWantedImagesReq(tweet_id=str(tweet_id))
-    response = call(tweets.stub().ListWantedImages, request, tweets.SERVICE)
-    return list(map(WANTED.from_proto, response.images))
+    """Returns the images of the post that federation should fetch."""
 
 
+@rpc(media.SERVICE, idempotent=True, extra_seconds=media.REMOTE_DECODING_SECONDS)
 def upload(wanted_image: WantedImage, image: bytes = b"", *, user_id: int) -> UploadResult:
     """Uploads the image. Without one, it returns the result of an earlier call, or `unknown`."""
-    focus = _FOCUS.search(wanted_image.url)
-    request = media_service_pb2.UploadRemoteImageReq(
-        owner_id=str(user_id),
-        key=wanted_image.key,
-        image=image,
-        may_be_animated=wanted_image.may_be_animated,
-        focus_x=float(focus[1]) if focus else 0,
-        focus_y=float(focus[2]) if focus else 0,
-    )
-    seconds = 2 * media_limits.DECODER_WAIT_SECONDS + media_limits.DECODER_IMAGE_SECONDS
-    return RESULT.from_proto(
-        call(media.stub().UploadRemoteImage, request, media.SERVICE, extra_seconds=seconds)
-    )
 
 
+@rpc(tweets.SERVICE, idempotent=True)
 def attach(wanted_image: WantedImage, result: UploadResult, *, tweet_id: int) -> None:
-    request = tweet_service_pb2.AttachRemoteImageReq(
-        tweet_id=str(tweet_id),
-        key=wanted_image.key,
-        outcome=result.state,
-        media_id=str(result.media_id),
-    )
-    call(tweets.stub().AttachRemoteImage, request, tweets.SERVICE)
+    """Records the outcome of an upload in the post. Ignores a local tweet."""
 
 
 def evict(user_ids: Collection[int]) -> None:
     """Turns the images in these remote people's posts into links."""
-    request = media_service_pb2.EvictRemoteImagesReq(user_ids=map(str, user_ids))
-    while user_ids and call(media.stub().EvictRemoteImages, request, media.SERVICE).ids:
+    while evict_some(user_ids):
         pass
 
 
+@rpc(media.SERVICE, idempotent=True, batch=MAX_IDS)
+def evict_some(user_ids: Collection[int]) -> list[int]:
+    """Does one step of `evict`. Returns the evicted uploads, which are none at the end."""
+
+
+@rpc(media.SERVICE, idempotent=True, batch=MAX_IDS)
 def find_banned(media_ids: Collection[int]) -> set[int]:
-    responses = call_batches(
-        media.stub().FindBannedMedia,
-        lambda ids: media_service_pb2.GetAttachmentsReq(ids=map(str, ids)),
-        media_ids,
-        media.SERVICE,
-    )
-    return {int(id) for response in responses for id in response.ids}
+    """Returns the uploads whose files moderators have banned."""

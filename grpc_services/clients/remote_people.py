@@ -1,4 +1,7 @@
-"""The idempotent calls by which federation acts for people on other servers."""
+"""The idempotent calls by which federation acts for people on other servers.
+
+Each of them refuses a local user.
+"""
 
 from typing import Literal, NamedTuple
 
@@ -7,9 +10,7 @@ from common.fediverse.handles import is_handle
 from common.limits import media as media_limits
 from grpc_services import permissions
 from grpc_services.clients import accounts, enforcement, media, tweets
-from grpc_services.clients.calls import call
-from grpc_services.generated import media_service_pb2, tweet_service_pb2, user_service_pb2
-from grpc_services.mapping import Mapper
+from grpc_services.rpcs import rpc
 
 MAX_AVATAR_BYTES = 8 * media_limits.MEGABYTE
 PLACEHOLDER_PREFIX = "lost-handle."  # no actor may have such a name
@@ -27,75 +28,71 @@ class RemoteProfile(NamedTuple):
     bot: bool
 
 
-PROFILE = Mapper(RemoteProfile, user_service_pb2.RemoteProfileStruct)
-
-
 def make_placeholder(user_id: int, url: str) -> str:
     """Returns the handle of a person whose own has passed to somebody else. It shows their host."""
     return f"{PLACEHOLDER_PREFIX}{user_id}@{url.split('/')[2]}"
 
 
+@rpc(accounts.SERVICE, idempotent=True)
 def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
-    request = PROFILE.to_proto(profile, user_id=str(user_id), handle=handle)
-    call(accounts.stub().SaveRemoteUser, request, accounts.SERVICE)
+    """Creates or updates the person. Another person with the same handle loses it."""
 
 
+@rpc(accounts.SERVICE, idempotent=True)
 def delete_user(*, user_id: int) -> None:
-    request = user_service_pb2.DeleteRemoteUserReq(user_id=str(user_id))
-    call(accounts.stub().DeleteRemoteUser, request, accounts.SERVICE)
+    """Deletes the person, if they still exist."""
 
 
+@rpc(accounts.SERVICE, idempotent=True)
 def delete_if_unrelated(*, user_id: int) -> bool:
-    request = user_service_pb2.DeleteRemoteUserReq(user_id=str(user_id))
-    return call(accounts.stub().PruneRemoteUser, request, accounts.SERVICE).is_deleted
+    """Deletes the person and returns true, unless they are suspended or related to a user."""
 
 
 def set_avatar(image: bytes, *, user_id: int) -> None:
     """Replaces the avatar, or removes it if `image` is empty. Raises `Invalid` for a bad file."""
-    media_id = _upload_avatar(image, user_id) if image else ""
-    request = user_service_pb2.SetRemoteAvatarReq(user_id=str(user_id), media_id=media_id)
-    call(accounts.stub().SetRemoteAvatar, request, accounts.SERVICE)
+    media_id = upload_avatar(image, user_id=user_id) if image else None
+    attach_avatar(user_id=user_id, media_id=media_id)
 
 
-def _upload_avatar(image: bytes, user_id: int) -> str:
-    request = media_service_pb2.UploadRemoteAvatarReq(owner_id=str(user_id), image=image)
-    seconds = 2 * media_limits.DECODER_WAIT_SECONDS + media_limits.DECODER_IMAGE_SECONDS
-    return call(media.stub().UploadRemoteAvatar, request, media.SERVICE, extra_seconds=seconds).id
+@rpc(media.SERVICE, idempotent=False, extra_seconds=media.REMOTE_DECODING_SECONDS)
+def upload_avatar(image: bytes, *, user_id: int) -> int:
+    """Returns the id of the new upload."""
 
 
+@rpc(accounts.SERVICE, idempotent=True)
+def attach_avatar(*, user_id: int, media_id: int | None) -> None:
+    """Makes the upload the person's avatar. None removes the avatar."""
+
+
+@rpc(accounts.SERVICE, idempotent=True)
 def set_relation(
     kind: RelationKind, *, user_id: int, target_id: int, is_undone: bool = False
 ) -> None:
-    request = user_service_pb2.SetRemoteRelationReq(
-        user_id=str(user_id), target_id=str(target_id), kind=kind, is_undone=is_undone
-    )
-    call(accounts.stub().SetRemoteRelation, request, accounts.SERVICE)
+    """Creates the person's relation to the target, or undoes it."""
 
 
+@rpc(accounts.SERVICE, idempotent=True)
 def move(*, user_id: int, target_id: int) -> None:
-    """Raises `Conflict` if the person has recently moved to another target."""
-    request = user_service_pb2.MoveRemoteUserReq(user_id=str(user_id), target_id=str(target_id))
-    call(accounts.stub().MoveRemoteUser, request, accounts.SERVICE)
+    """Moves the person's relations to the target. The caller must verify that both agree.
+
+    Raises `Conflict` if the person has recently moved to another target.
+    """
 
 
+@rpc(accounts.SERVICE, idempotent=True)
 def set_move_notice(*, user_id: int, target_id: int | None) -> None:
-    request = user_service_pb2.MoveRemoteUserReq(
-        user_id=str(user_id), target_id=str(target_id or ""), is_notice_only=True
-    )
-    call(accounts.stub().MoveRemoteUser, request, accounts.SERVICE)
+    """Sets the notice on the person's profile, and moves nothing. None removes the notice."""
 
 
+@rpc(tweets.SERVICE, idempotent=True)
 def set_reaction(
     kind: tweets.ReactionKind, *, user_id: int, tweet_id: int, is_undone: bool = False
 ) -> None:
-    request = tweet_service_pb2.SetRemoteReactionReq(
-        user_id=str(user_id), tweet_id=str(tweet_id), kind=kind, is_undone=is_undone
-    )
-    call(tweets.stub().SetRemoteReaction, request, tweets.SERVICE)
+    """Likes or reposts the tweet, or undoes that."""
 
 
 def require_remote(user_id: int, *, with_suspended: bool = False) -> None:
-    """Raises unless the user is a remote person. The servers of tweets and media call it."""
+    """Raises unless the user is a remote person. The tweets and media services call it."""
     standing = enforcement.get_standings([user_id]).get(user_id)
     if standing is None or (standing.is_suspended and not with_suspended):
         raise no_such("user")

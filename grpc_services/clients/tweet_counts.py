@@ -7,8 +7,9 @@ from datetime import date
 from common.drift import Drift
 from common.errors import NotFound
 from grpc_services.clients import accounts
-from grpc_services.clients.calls import call, call_batches
+from grpc_services.clients.calls import MAX_IDS, call
 from grpc_services.generated import user_service_pb2 as pb
+from grpc_services.rpcs import rpc
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -24,51 +25,38 @@ class TweetIncrement:
 def increment_tweets(increments: Collection[TweetIncrement]) -> set[int]:
     """Applies each increment once per idempotency key. Returns the ids of unknown users.
 
-    A single increment is sent with the public method `IncrementTweets`, and several with one
-    `IncrementTweetsBatch`.
+    A single increment goes to the public method `IncrementTweets`, which the guide's tests expect.
     """
-    requests = [
-        pb.IncrementTweetsReq(
-            user_id=str(increment.user_id),
-            delta=increment.delta,
-            idempotency_key=increment.idempotency_key,
-            tweeted_on=increment.tweeted_on.isoformat() if increment.tweeted_on else "",
-        )
-        for increment in increments
-    ]
-    if len(requests) != 1:
-        responses = call_batches(
-            accounts.stub().IncrementTweetsBatch,
-            lambda batch: pb.IncrementTweetsBatchReq(increments=batch),
-            requests,
-            accounts.SERVICE,
-        )
-        return {int(id) for response in responses for id in response.unknown_user_ids}
+    if len(increments) == 1:
+        return apply_increment(*increments)
+    return apply_increments(increments)
+
+
+@rpc(accounts.SERVICE, idempotent=True, protobuf="user_service.User/IncrementTweets")
+def apply_increment(increment: TweetIncrement) -> set[int]:
+    request = pb.IncrementTweetsReq(
+        user_id=str(increment.user_id),
+        delta=increment.delta,
+        idempotency_key=increment.idempotency_key,
+        tweeted_on=increment.tweeted_on.isoformat() if increment.tweeted_on else "",
+    )
     try:
-        call(accounts.stub().IncrementTweets, requests[0], accounts.SERVICE)
+        call(accounts.stub().IncrementTweets, request, accounts.SERVICE)
     except NotFound:
-        return {increment.user_id for increment in increments}
+        return {increment.user_id}
     return set()
 
 
+@rpc(accounts.SERVICE, idempotent=True, batch=MAX_IDS)
+def apply_increments(increments: Collection[TweetIncrement]) -> set[int]:
+    """Works like `increment_tweets`."""
+
+
+@rpc(accounts.SERVICE, idempotent=True)
 def list_stored(*, after_id: int, limit: int) -> dict[int, int]:
     """Returns `num_tweets` of the users above `after_id`, in order, suspended users included."""
-    request = pb.ListTweetCountsReq(after_id=str(after_id or ""), limit=limit)
-    response = call(accounts.stub().ListTweetCounts, request, accounts.SERVICE)
-    return {int(count.user_id): count.stored for count in response.counts}
 
 
+@rpc(accounts.SERVICE, idempotent=True, batch=MAX_IDS)
 def correct(drift: Collection[Drift]) -> set[int]:
     """Corrects each counter that still equals `stored`. Returns the users that it skipped."""
-    responses = call_batches(
-        accounts.stub().CorrectTweetCounts,
-        lambda batch: pb.TweetCounts(counts=batch),
-        [
-            pb.TweetCountStruct(
-                user_id=str(counter.id), stored=counter.stored, counted=counter.counted
-            )
-            for counter in drift
-        ],
-        accounts.SERVICE,
-    )
-    return {int(count.user_id) for response in responses for count in response.counts}

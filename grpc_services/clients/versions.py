@@ -4,11 +4,10 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from grpc_services.clients import tweets
-from grpc_services.clients.calls import call_batches
-from grpc_services.generated import tweet_service_pb2 as pb
-from grpc_services.mapping import Mapper
+from grpc_services.rpcs import rpc
 
 _TWEETS_PER_CALL = 10  # each has up to 20 versions, of up to 85 kB with their alt texts
+_MAX_CONDITIONS = 200  # each tweet may add one to the query, and SQLite limits their number
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -20,9 +19,7 @@ class EarlierVersion:
     descriptions: tuple[str, ...] = ()  # the alt texts of its media
 
 
-EARLIER_VERSION = Mapper(EarlierVersion, pb.EarlierVersionStruct)
-
-
+@rpc(tweets.SERVICE, idempotent=True, batch=_TWEETS_PER_CALL)
 def get_earlier_versions(
     tweet_ids: Collection[int], *, viewer_id: int | None
 ) -> dict[int, list[EarlierVersion]]:
@@ -30,37 +27,11 @@ def get_earlier_versions(
 
     Without a viewer, all versions are considered.
     """
-    responses = call_batches(
-        tweets.stub().GetEarlierVersions,
-        lambda ids: _request(ids, viewer_id),
-        tweet_ids,
-        tweets.SERVICE,
-        size=_TWEETS_PER_CALL,
-    )
-    versions: dict[int, list[EarlierVersion]] = {}
-    for response in responses:
-        for version in response.versions:
-            versions.setdefault(int(version.tweet_id), []).append(
-                EARLIER_VERSION.from_proto(version)
-            )
-    return versions
 
 
+@rpc(tweets.SERVICE, idempotent=True, batch=_MAX_CONDITIONS)
 def get_earlier_media(tweet_ids: Collection[int], *, viewer_id: int | None) -> dict[int, int]:
     """Maps the uploads of the earlier versions that the viewer may read to their tweets.
 
     Without a viewer, all versions are considered. The tweets may still show some of the uploads.
     """
-    responses = call_batches(
-        tweets.stub().GetEarlierMedia,
-        lambda ids: _request(ids, viewer_id),
-        tweet_ids,
-        tweets.SERVICE,
-    )
-    return {
-        int(id): int(tweet) for response in responses for id, tweet in response.tweet_ids.items()
-    }
-
-
-def _request(tweet_ids: Collection[int], viewer_id: int | None) -> pb.GetEarlierVersionsReq:
-    return pb.GetEarlierVersionsReq(tweet_ids=map(str, tweet_ids), viewer_id=str(viewer_id or ""))

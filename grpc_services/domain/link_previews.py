@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from hashlib import sha256
 from urllib.parse import urlsplit
 
+import msgspec
 import orjson
 from django.conf import settings
 
@@ -74,7 +75,7 @@ def dump(preview: LinkPreview | None) -> str:
 
 def load(stored: str | None) -> LinkPreview | None:
     """Reads the result of `dump`."""
-    return LinkPreview(**orjson.loads(stored)) if stored else None
+    return msgspec.json.decode(stored, type=LinkPreview) if stored else None
 
 
 def key_of(url: str) -> str:

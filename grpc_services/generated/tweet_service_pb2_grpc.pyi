@@ -5,7 +5,6 @@ isort:skip_file
 
 from collections import abc as _abc
 from grpc import aio as _aio
-from grpc_services.generated import own_data_pb2 as _own_data_pb2
 from grpc_services.generated import tweet_service_pb2 as _tweet_service_pb2
 import abc as _abc_1
 import grpc as _grpc
@@ -28,7 +27,9 @@ GRPC_GENERATED_VERSION: str
 GRPC_VERSION: str
 
 class TweetStub:
-    """Reads tweets. An entry of a timeline is a tweet or a repost of one."""
+    """The public methods of tweets: see docs/api/grpc.md.
+    An entry of a timeline is a tweet or a repost of one.
+    """
 
     @_typing.overload
     def __new__(cls, channel: _grpc.Channel) -> _Self: ...
@@ -38,191 +39,35 @@ class TweetStub:
     """Returns the entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost
     returns the original with entry_id and reposted_by_id.
     """
-    GetReadableTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsReq, _tweet_service_pb2.GetTweetsRes]
-    """Returns the entries that the viewer may see, or may still read as messages under a block. Such
-    a message is returned as it was before the block.
-    """
-    GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
-    """Returns a user's own rows, including private rows, for an export."""
     GetAuthorTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]
     """Returns the entries of authors and hashtags, newest first, to build timelines. Omits imported
     tweets. Takes at most 1,000 authors and a limit of 1,000.
     """
-    GetPublicEntries: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetPublicEntriesReq, _tweet_service_pb2.GetPublicEntriesRes]
-    """Returns the local public tweets and replies, newest first, without reposts and imported
-    tweets; limit is 1,000 at most.
-    """
     ListTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]
     """Returns all tweets in order of id, without reposts; limit is 5,000 at most."""
-    FindThreadMutes: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindThreadMutesReq, _tweet_service_pb2.FindThreadMutesRes]
-    """Returns the pairs whose user has muted the tweet's thread or chat; 1,000 pairs at most."""
-    FindMarks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindMarksReq, _tweet_service_pb2.FindMarksRes]
-    """Returns the marks of each pair of user and tweet that has any; 1,000 pairs at most."""
-    GetBookmarkedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetBookmarkedIdsReq, _tweet_service_pb2.GetBookmarkedIdsRes]
-    """Returns the tweet ids of the user's newest 10,000 bookmarks."""
-    FindUndone: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUndoneReq, _tweet_service_pb2.FindUndoneRes]
-    """Returns the given likes or reposts that do not exist or whose tweet is deleted; 1,000 at
-    most.
-    """
-    ImportTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportTweetsReq, _tweet_service_pb2.ImportTweetsRes]
-    """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
-    A tweet that was imported before gets its missing data, unless it was edited.
-    """
-    FindImported: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindImportedReq, _tweet_service_pb2.FindImportedRes]
-    """Returns the keys whose tweets the user has, or has imported before; 1,000 at most."""
-    ImportBookmarks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportBookmarksReq, _tweet_service_pb2.ImportBookmarksRes]
-    """Bookmarks the tweets that the user may see; 100 at most."""
-    MarkSensitive: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.MarkSensitiveReq, _tweet_service_pb2.MarkSensitiveRes]
-    """Marks tweets as sensitive for a moderator, or lifts that mark permanently; 1,000 ids at most."""
-    GetEarlierVersions: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierVersionsRes]
-    """Returns the first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids
-    at most.
-    """
-    RemoveTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]
-    """Deletes tweets for a moderator; 1,000 ids at most."""
-    RemovePreviews: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemovePreviewsReq, _tweet_service_pb2.RemovePreviewsRes]
-    """Removes the link previews of tweets for a moderator; 1,000 ids at most."""
-    GetInvolvedIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]
-    """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
-    who did so twice may appear twice. With among_ids, the voters of its poll count, too.
-    """
-    GetVoterIds: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]
-    """Returns the users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
-    FindFailedDrafts: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]
-    """Returns the given drafts that were not posted at their scheduled time; 1,000 ids at most."""
-    FindDraftedMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]
-    """Returns the given uploads that are attached to a draft; 1,000 ids at most."""
-    GetSiteId: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetSiteIdReq, _tweet_service_pb2.GetSiteIdRes]
-    """Returns the site id of the tweets database, which the search index must carry."""
-    GetLinks: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetLinksReq, _tweet_service_pb2.GetLinksRes]
-    """Returns the links of these tweets that should have a preview; 1,000 ids at most."""
-    GetTweetsByMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]
-    """Returns the tweets that have these attachments in any version; 1,000 ids at most."""
-    GetEarlierMedia: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierMediaRes]
-    """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
-    AddRemoteVote: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AddRemoteVoteReq, _tweet_service_pb2.AddRemoteVoteRes]
-    """Adds choices to the ballot of a person on another server. It refuses a local user."""
-    SetRemoteReaction: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemoteReactionReq, _tweet_service_pb2.SetRemoteReactionRes]
-    """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
-    SaveRemoteTweet: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.RemotePostStruct, _tweet_service_pb2.KnownPostStruct]
-    """Stores or edits a post from another server. It refuses a local author."""
-    SaveRemoteTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.SaveRemoteTweetsReq, _tweet_service_pb2.SaveRemoteTweetsRes]
-    """Does the same for up to 1,000 posts, each in a transaction of its own."""
-    DeleteRemoteTweet: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.DeleteRemoteTweetReq, _tweet_service_pb2.DeleteRemoteTweetRes]
-    """Deletes such a post, if this person is its author."""
-    SetRemotePins: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemotePinsReq, _tweet_service_pb2.SetRemotePinsRes]
-    """Replaces a remote person's pins with up to five of their public or unlisted posts."""
-    DetachRemoteQuote: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.DetachRemoteQuoteReq, _tweet_service_pb2.DetachRemoteQuoteRes]
-    """Takes a remote person's post out of a quote, if it is still there. It refuses a local user."""
-    FindRemoteTweets: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]
-    """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
-    ListWantedImages: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListWantedImagesReq, _tweet_service_pb2.ListWantedImagesRes]
-    """Lists the images of such a post that federation should fetch."""
-    AttachRemoteImage: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.AttachRemoteImageReq, _tweet_service_pb2.AttachRemoteImageRes]
-    """Records the outcome of such a fetch. It ignores a local tweet."""
-    FindUsersWithContent: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUsersWithContentReq, _tweet_service_pb2.AmongIds]
-    """Returns the users who have a tweet, a repost, a like or a chat, or whom a draft needs."""
-    ListCollection: _grpc.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]
-    """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
 @_typing.type_check_only
 class TweetAsyncStub(TweetStub):
-    """Reads tweets. An entry of a timeline is a tweet or a repost of one."""
+    """The public methods of tweets: see docs/api/grpc.md.
+    An entry of a timeline is a tweet or a repost of one.
+    """
 
     def __init__(self, channel: _aio.Channel) -> None: ...
     GetTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
     """Returns the entries that exist, in the order of the ids; 1,000 ids at most. The id of a repost
     returns the original with entry_id and reposted_by_id.
     """
-    GetReadableTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
-    """Returns the entries that the viewer may see, or may still read as messages under a block. Such
-    a message is returned as it was before the block.
-    """
-    GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
-    """Returns a user's own rows, including private rows, for an export."""
     GetAuthorTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetAuthorTweetsReq, _tweet_service_pb2.GetAuthorTweetsRes]  # type: ignore[assignment]
     """Returns the entries of authors and hashtags, newest first, to build timelines. Omits imported
     tweets. Takes at most 1,000 authors and a limit of 1,000.
     """
-    GetPublicEntries: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetPublicEntriesReq, _tweet_service_pb2.GetPublicEntriesRes]  # type: ignore[assignment]
-    """Returns the local public tweets and replies, newest first, without reposts and imported
-    tweets; limit is 1,000 at most.
-    """
     ListTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListTweetsReq, _tweet_service_pb2.ListTweetsRes]  # type: ignore[assignment]
     """Returns all tweets in order of id, without reposts; limit is 5,000 at most."""
-    FindThreadMutes: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindThreadMutesReq, _tweet_service_pb2.FindThreadMutesRes]  # type: ignore[assignment]
-    """Returns the pairs whose user has muted the tweet's thread or chat; 1,000 pairs at most."""
-    FindMarks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindMarksReq, _tweet_service_pb2.FindMarksRes]  # type: ignore[assignment]
-    """Returns the marks of each pair of user and tweet that has any; 1,000 pairs at most."""
-    GetBookmarkedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetBookmarkedIdsReq, _tweet_service_pb2.GetBookmarkedIdsRes]  # type: ignore[assignment]
-    """Returns the tweet ids of the user's newest 10,000 bookmarks."""
-    FindUndone: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUndoneReq, _tweet_service_pb2.FindUndoneRes]  # type: ignore[assignment]
-    """Returns the given likes or reposts that do not exist or whose tweet is deleted; 1,000 at
-    most.
-    """
-    ImportTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportTweetsReq, _tweet_service_pb2.ImportTweetsRes]  # type: ignore[assignment]
-    """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
-    A tweet that was imported before gets its missing data, unless it was edited.
-    """
-    FindImported: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindImportedReq, _tweet_service_pb2.FindImportedRes]  # type: ignore[assignment]
-    """Returns the keys whose tweets the user has, or has imported before; 1,000 at most."""
-    ImportBookmarks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ImportBookmarksReq, _tweet_service_pb2.ImportBookmarksRes]  # type: ignore[assignment]
-    """Bookmarks the tweets that the user may see; 100 at most."""
-    MarkSensitive: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.MarkSensitiveReq, _tweet_service_pb2.MarkSensitiveRes]  # type: ignore[assignment]
-    """Marks tweets as sensitive for a moderator, or lifts that mark permanently; 1,000 ids at most."""
-    GetEarlierVersions: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierVersionsRes]  # type: ignore[assignment]
-    """Returns the first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids
-    at most.
-    """
-    RemoveTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemoveTweetsReq, _tweet_service_pb2.RemoveTweetsRes]  # type: ignore[assignment]
-    """Deletes tweets for a moderator; 1,000 ids at most."""
-    RemovePreviews: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemovePreviewsReq, _tweet_service_pb2.RemovePreviewsRes]  # type: ignore[assignment]
-    """Removes the link previews of tweets for a moderator; 1,000 ids at most."""
-    GetInvolvedIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetInvolvedIdsReq, _tweet_service_pb2.GetInvolvedIdsRes]  # type: ignore[assignment]
-    """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
-    who did so twice may appear twice. With among_ids, the voters of its poll count, too.
-    """
-    GetVoterIds: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetVoterIdsReq, _tweet_service_pb2.GetVoterIdsRes]  # type: ignore[assignment]
-    """Returns the users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
-    FindFailedDrafts: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
-    """Returns the given drafts that were not posted at their scheduled time; 1,000 ids at most."""
-    FindDraftedMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AmongIds, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
-    """Returns the given uploads that are attached to a draft; 1,000 ids at most."""
-    GetSiteId: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetSiteIdReq, _tweet_service_pb2.GetSiteIdRes]  # type: ignore[assignment]
-    """Returns the site id of the tweets database, which the search index must carry."""
-    GetLinks: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetLinksReq, _tweet_service_pb2.GetLinksRes]  # type: ignore[assignment]
-    """Returns the links of these tweets that should have a preview; 1,000 ids at most."""
-    GetTweetsByMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetTweetsByMediaReq, _tweet_service_pb2.GetTweetsRes]  # type: ignore[assignment]
-    """Returns the tweets that have these attachments in any version; 1,000 ids at most."""
-    GetEarlierMedia: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.GetEarlierVersionsReq, _tweet_service_pb2.GetEarlierMediaRes]  # type: ignore[assignment]
-    """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
-    AddRemoteVote: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AddRemoteVoteReq, _tweet_service_pb2.AddRemoteVoteRes]  # type: ignore[assignment]
-    """Adds choices to the ballot of a person on another server. It refuses a local user."""
-    SetRemoteReaction: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemoteReactionReq, _tweet_service_pb2.SetRemoteReactionRes]  # type: ignore[assignment]
-    """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
-    SaveRemoteTweet: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.RemotePostStruct, _tweet_service_pb2.KnownPostStruct]  # type: ignore[assignment]
-    """Stores or edits a post from another server. It refuses a local author."""
-    SaveRemoteTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.SaveRemoteTweetsReq, _tweet_service_pb2.SaveRemoteTweetsRes]  # type: ignore[assignment]
-    """Does the same for up to 1,000 posts, each in a transaction of its own."""
-    DeleteRemoteTweet: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.DeleteRemoteTweetReq, _tweet_service_pb2.DeleteRemoteTweetRes]  # type: ignore[assignment]
-    """Deletes such a post, if this person is its author."""
-    SetRemotePins: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.SetRemotePinsReq, _tweet_service_pb2.SetRemotePinsRes]  # type: ignore[assignment]
-    """Replaces a remote person's pins with up to five of their public or unlisted posts."""
-    DetachRemoteQuote: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.DetachRemoteQuoteReq, _tweet_service_pb2.DetachRemoteQuoteRes]  # type: ignore[assignment]
-    """Takes a remote person's post out of a quote, if it is still there. It refuses a local user."""
-    FindRemoteTweets: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindRemoteTweetsReq, _tweet_service_pb2.FindRemoteTweetsRes]  # type: ignore[assignment]
-    """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
-    ListWantedImages: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListWantedImagesReq, _tweet_service_pb2.ListWantedImagesRes]  # type: ignore[assignment]
-    """Lists the images of such a post that federation should fetch."""
-    AttachRemoteImage: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.AttachRemoteImageReq, _tweet_service_pb2.AttachRemoteImageRes]  # type: ignore[assignment]
-    """Records the outcome of such a fetch. It ignores a local tweet."""
-    FindUsersWithContent: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.FindUsersWithContentReq, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
-    """Returns the users who have a tweet, a repost, a like or a chat, or whom a draft needs."""
-    ListCollection: _aio.UnaryUnaryMultiCallable[_tweet_service_pb2.ListCollectionReq, _tweet_service_pb2.AmongIds]  # type: ignore[assignment]
-    """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
 class TweetServicer(metaclass=_abc_1.ABCMeta):
-    """Reads tweets. An entry of a timeline is a tweet or a repost of one."""
+    """The public methods of tweets: see docs/api/grpc.md.
+    An entry of a timeline is a tweet or a repost of one.
+    """
 
     @_abc_1.abstractmethod
     def GetTweets(
@@ -235,24 +80,6 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         """
 
     @_abc_1.abstractmethod
-    def GetReadableTweets(
-        self,
-        request: _tweet_service_pb2.GetTweetsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.GetTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetTweetsRes]]:
-        """Returns the entries that the viewer may see, or may still read as messages under a block. Such
-        a message is returned as it was before the block.
-        """
-
-    @_abc_1.abstractmethod
-    def GetOwnData(
-        self,
-        request: _own_data_pb2.OwnDataReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
-        """Returns a user's own rows, including private rows, for an export."""
-
-    @_abc_1.abstractmethod
     def GetAuthorTweets(
         self,
         request: _tweet_service_pb2.GetAuthorTweetsReq,
@@ -263,277 +90,11 @@ class TweetServicer(metaclass=_abc_1.ABCMeta):
         """
 
     @_abc_1.abstractmethod
-    def GetPublicEntries(
-        self,
-        request: _tweet_service_pb2.GetPublicEntriesReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.GetPublicEntriesRes, _abc.Awaitable[_tweet_service_pb2.GetPublicEntriesRes]]:
-        """Returns the local public tweets and replies, newest first, without reposts and imported
-        tweets; limit is 1,000 at most.
-        """
-
-    @_abc_1.abstractmethod
     def ListTweets(
         self,
         request: _tweet_service_pb2.ListTweetsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_tweet_service_pb2.ListTweetsRes, _abc.Awaitable[_tweet_service_pb2.ListTweetsRes]]:
         """Returns all tweets in order of id, without reposts; limit is 5,000 at most."""
-
-    @_abc_1.abstractmethod
-    def FindThreadMutes(
-        self,
-        request: _tweet_service_pb2.FindThreadMutesReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.FindThreadMutesRes, _abc.Awaitable[_tweet_service_pb2.FindThreadMutesRes]]:
-        """Returns the pairs whose user has muted the tweet's thread or chat; 1,000 pairs at most."""
-
-    @_abc_1.abstractmethod
-    def FindMarks(
-        self,
-        request: _tweet_service_pb2.FindMarksReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.FindMarksRes, _abc.Awaitable[_tweet_service_pb2.FindMarksRes]]:
-        """Returns the marks of each pair of user and tweet that has any; 1,000 pairs at most."""
-
-    @_abc_1.abstractmethod
-    def GetBookmarkedIds(
-        self,
-        request: _tweet_service_pb2.GetBookmarkedIdsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.GetBookmarkedIdsRes, _abc.Awaitable[_tweet_service_pb2.GetBookmarkedIdsRes]]:
-        """Returns the tweet ids of the user's newest 10,000 bookmarks."""
-
-    @_abc_1.abstractmethod
-    def FindUndone(
-        self,
-        request: _tweet_service_pb2.FindUndoneReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.FindUndoneRes, _abc.Awaitable[_tweet_service_pb2.FindUndoneRes]]:
-        """Returns the given likes or reposts that do not exist or whose tweet is deleted; 1,000 at
-        most.
-        """
-
-    @_abc_1.abstractmethod
-    def ImportTweets(
-        self,
-        request: _tweet_service_pb2.ImportTweetsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.ImportTweetsRes, _abc.Awaitable[_tweet_service_pb2.ImportTweetsRes]]:
-        """Writes the tweets of a user's archive, each key once; the oldest first, 1,000 at most.
-        A tweet that was imported before gets its missing data, unless it was edited.
-        """
-
-    @_abc_1.abstractmethod
-    def FindImported(
-        self,
-        request: _tweet_service_pb2.FindImportedReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.FindImportedRes, _abc.Awaitable[_tweet_service_pb2.FindImportedRes]]:
-        """Returns the keys whose tweets the user has, or has imported before; 1,000 at most."""
-
-    @_abc_1.abstractmethod
-    def ImportBookmarks(
-        self,
-        request: _tweet_service_pb2.ImportBookmarksReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.ImportBookmarksRes, _abc.Awaitable[_tweet_service_pb2.ImportBookmarksRes]]:
-        """Bookmarks the tweets that the user may see; 100 at most."""
-
-    @_abc_1.abstractmethod
-    def MarkSensitive(
-        self,
-        request: _tweet_service_pb2.MarkSensitiveReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.MarkSensitiveRes, _abc.Awaitable[_tweet_service_pb2.MarkSensitiveRes]]:
-        """Marks tweets as sensitive for a moderator, or lifts that mark permanently; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def GetEarlierVersions(
-        self,
-        request: _tweet_service_pb2.GetEarlierVersionsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.GetEarlierVersionsRes, _abc.Awaitable[_tweet_service_pb2.GetEarlierVersionsRes]]:
-        """Returns the first ten and the last ten earlier versions of each tweet, newest first; 1,000 ids
-        at most.
-        """
-
-    @_abc_1.abstractmethod
-    def RemoveTweets(
-        self,
-        request: _tweet_service_pb2.RemoveTweetsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.RemoveTweetsRes, _abc.Awaitable[_tweet_service_pb2.RemoveTweetsRes]]:
-        """Deletes tweets for a moderator; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def RemovePreviews(
-        self,
-        request: _tweet_service_pb2.RemovePreviewsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.RemovePreviewsRes, _abc.Awaitable[_tweet_service_pb2.RemovePreviewsRes]]:
-        """Removes the link previews of tweets for a moderator; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def GetInvolvedIds(
-        self,
-        request: _tweet_service_pb2.GetInvolvedIdsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.GetInvolvedIdsRes, _abc.Awaitable[_tweet_service_pb2.GetInvolvedIdsRes]]:
-        """Returns the users who reposted, quoted or replied to the tweet, the most recent first. A user
-        who did so twice may appear twice. With among_ids, the voters of its poll count, too.
-        """
-
-    @_abc_1.abstractmethod
-    def GetVoterIds(
-        self,
-        request: _tweet_service_pb2.GetVoterIdsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.GetVoterIdsRes, _abc.Awaitable[_tweet_service_pb2.GetVoterIdsRes]]:
-        """Returns the users whose votes count in the tweet's poll, 1,000 a page, in order of id."""
-
-    @_abc_1.abstractmethod
-    def FindFailedDrafts(
-        self,
-        request: _tweet_service_pb2.AmongIds,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
-        """Returns the given drafts that were not posted at their scheduled time; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def FindDraftedMedia(
-        self,
-        request: _tweet_service_pb2.AmongIds,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
-        """Returns the given uploads that are attached to a draft; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def GetSiteId(
-        self,
-        request: _tweet_service_pb2.GetSiteIdReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.GetSiteIdRes, _abc.Awaitable[_tweet_service_pb2.GetSiteIdRes]]:
-        """Returns the site id of the tweets database, which the search index must carry."""
-
-    @_abc_1.abstractmethod
-    def GetLinks(
-        self,
-        request: _tweet_service_pb2.GetLinksReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.GetLinksRes, _abc.Awaitable[_tweet_service_pb2.GetLinksRes]]:
-        """Returns the links of these tweets that should have a preview; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def GetTweetsByMedia(
-        self,
-        request: _tweet_service_pb2.GetTweetsByMediaReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.GetTweetsRes, _abc.Awaitable[_tweet_service_pb2.GetTweetsRes]]:
-        """Returns the tweets that have these attachments in any version; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def GetEarlierMedia(
-        self,
-        request: _tweet_service_pb2.GetEarlierVersionsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.GetEarlierMediaRes, _abc.Awaitable[_tweet_service_pb2.GetEarlierMediaRes]]:
-        """Returns the uploads that the earlier versions of these tweets have; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def AddRemoteVote(
-        self,
-        request: _tweet_service_pb2.AddRemoteVoteReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.AddRemoteVoteRes, _abc.Awaitable[_tweet_service_pb2.AddRemoteVoteRes]]:
-        """Adds choices to the ballot of a person on another server. It refuses a local user."""
-
-    @_abc_1.abstractmethod
-    def SetRemoteReaction(
-        self,
-        request: _tweet_service_pb2.SetRemoteReactionReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.SetRemoteReactionRes, _abc.Awaitable[_tweet_service_pb2.SetRemoteReactionRes]]:
-        """Likes or reposts for a person on another server, or undoes that. It refuses a local user."""
-
-    @_abc_1.abstractmethod
-    def SaveRemoteTweet(
-        self,
-        request: _tweet_service_pb2.RemotePostStruct,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.KnownPostStruct, _abc.Awaitable[_tweet_service_pb2.KnownPostStruct]]:
-        """Stores or edits a post from another server. It refuses a local author."""
-
-    @_abc_1.abstractmethod
-    def SaveRemoteTweets(
-        self,
-        request: _tweet_service_pb2.SaveRemoteTweetsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.SaveRemoteTweetsRes, _abc.Awaitable[_tweet_service_pb2.SaveRemoteTweetsRes]]:
-        """Does the same for up to 1,000 posts, each in a transaction of its own."""
-
-    @_abc_1.abstractmethod
-    def DeleteRemoteTweet(
-        self,
-        request: _tweet_service_pb2.DeleteRemoteTweetReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.DeleteRemoteTweetRes, _abc.Awaitable[_tweet_service_pb2.DeleteRemoteTweetRes]]:
-        """Deletes such a post, if this person is its author."""
-
-    @_abc_1.abstractmethod
-    def SetRemotePins(
-        self,
-        request: _tweet_service_pb2.SetRemotePinsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.SetRemotePinsRes, _abc.Awaitable[_tweet_service_pb2.SetRemotePinsRes]]:
-        """Replaces a remote person's pins with up to five of their public or unlisted posts."""
-
-    @_abc_1.abstractmethod
-    def DetachRemoteQuote(
-        self,
-        request: _tweet_service_pb2.DetachRemoteQuoteReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.DetachRemoteQuoteRes, _abc.Awaitable[_tweet_service_pb2.DetachRemoteQuoteRes]]:
-        """Takes a remote person's post out of a quote, if it is still there. It refuses a local user."""
-
-    @_abc_1.abstractmethod
-    def FindRemoteTweets(
-        self,
-        request: _tweet_service_pb2.FindRemoteTweetsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.FindRemoteTweetsRes, _abc.Awaitable[_tweet_service_pb2.FindRemoteTweetsRes]]:
-        """Finds such posts, also deleted ones, by their ids on other servers or by their ids here."""
-
-    @_abc_1.abstractmethod
-    def ListWantedImages(
-        self,
-        request: _tweet_service_pb2.ListWantedImagesReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.ListWantedImagesRes, _abc.Awaitable[_tweet_service_pb2.ListWantedImagesRes]]:
-        """Lists the images of such a post that federation should fetch."""
-
-    @_abc_1.abstractmethod
-    def AttachRemoteImage(
-        self,
-        request: _tweet_service_pb2.AttachRemoteImageReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.AttachRemoteImageRes, _abc.Awaitable[_tweet_service_pb2.AttachRemoteImageRes]]:
-        """Records the outcome of such a fetch. It ignores a local tweet."""
-
-    @_abc_1.abstractmethod
-    def FindUsersWithContent(
-        self,
-        request: _tweet_service_pb2.FindUsersWithContentReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
-        """Returns the users who have a tweet, a repost, a like or a chat, or whom a draft needs."""
-
-    @_abc_1.abstractmethod
-    def ListCollection(
-        self,
-        request: _tweet_service_pb2.ListCollectionReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_tweet_service_pb2.AmongIds, _abc.Awaitable[_tweet_service_pb2.AmongIds]]:
-        """Returns a page of 20 tweet ids. The caller checks who may see them."""
 
 def add_TweetServicer_to_server(servicer: TweetServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -5,7 +5,6 @@ isort:skip_file
 
 from collections import abc as _abc
 from grpc import aio as _aio
-from grpc_services.generated import own_data_pb2 as _own_data_pb2
 from grpc_services.generated import user_service_pb2 as _user_service_pb2
 import abc as _abc_1
 import grpc as _grpc
@@ -28,8 +27,9 @@ GRPC_GENERATED_VERSION: str
 GRPC_VERSION: str
 
 class UserStub:
-    """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
-    users. A batch holds 1,000 ids at most.
+    """The public methods of accounts: see docs/api/grpc.md.
+    Ids are decimal strings. Responses omit unknown, suspended and deleted users.
+    A batch holds 1,000 ids at most.
     """
 
     @_typing.overload
@@ -41,107 +41,23 @@ class UserStub:
     is false and the status is OK.
     """
     GetUsers: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetUsersReq, _user_service_pb2.GetUsersRes]
-    GetOwnData: _grpc.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]
-    """Returns a user's own rows, including private rows, for an export."""
-    GetSiteName: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetSiteNameReq, _user_service_pb2.GetSiteNameRes]
-    """Returns the name that the administrator has given the site, which may be empty."""
-    CheckPassword: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.CheckPasswordReq, _user_service_pb2.CheckPasswordRes]
-    """Refuses a wrong password, and counts it as a failed attempt."""
     IncrementTweets: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsReq, _user_service_pb2.IncrementTweetsRes]
     """Adds to the number of a user's tweets. An idempotency_key is kept for 90 days and counts once."""
-    IncrementTweetsBatch: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsBatchReq, _user_service_pb2.IncrementTweetsBatchRes]
-    """Applies at most 1,000 increments. An increment for an unknown user does not consume its key."""
-    ListTweetCounts: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ListTweetCountsReq, _user_service_pb2.TweetCounts]
-    """Returns the stored tweet counts in order of user id, including suspended users; limit is 1,000
-    at most.
-    """
-    CorrectTweetCounts: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.TweetCounts, _user_service_pb2.TweetCounts]
-    """Sets each count to `counted` if it still equals `stored`, and returns the other counts; 1,000
-    at most.
-    """
     GetRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetRelationsRes]
     """Returns the current relation between the viewer and each user: follows, requests, blocks and
     mutes.
     """
-    FindRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindRelationsReq, _user_service_pb2.FindRelationsRes]
-    """Returns the relations of pairs of users, and omits pairs that have none; 1,000 pairs at most."""
-    GetContacts: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetContactsRes]
-    """Returns the facts that decide whether the viewer and each user may exchange messages."""
-    GetFilters: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFiltersReq, _user_service_pb2.GetFiltersRes]
-    """Returns the muted words of 40 users at most, newest first."""
-    GetListMemberIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetListMemberIdsReq, _user_service_pb2.GetListMemberIdsRes]
-    """Returns a list's members, 500 at most. Fails with NOT_FOUND unless the user owns the list."""
-    ImportRelations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ImportRelationsReq, _user_service_pb2.ImportRelationsRes]
-    """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
-    ImportPreferences: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ImportPreferencesReq, _user_service_pb2.ImportPreferencesRes]
-    """Creates lists, mutes words and follows hashtags, under the same rules as ImportRelations.
-    Existing preferences stay unchanged.
-    """
-    FindDeleted: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]
-    """Returns the users who have no account. A suspended user has one."""
-    FindEndedSessions: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SessionsStruct, _user_service_pb2.SessionsStruct]
-    """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most."""
-    ListRevocations: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.ListRevocationsReq, _user_service_pb2.ListRevocationsRes]
-    """Returns a page of the revocations of access tokens that have not expired."""
-    GetUnsearchable: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetUnsearchableReq, _user_service_pb2.GetUnsearchableRes]
-    """Returns the members whose tweets the viewer's searches must not match."""
-    FindHidden: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]
-    """Returns the users who are suspended or have no account, and the time of the query."""
-    FindDiscoverable: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindDiscoverableReq, _user_service_pb2.FindDiscoverableRes]
-    """Returns the users whose tweets may trend: discoverable, and neither locked, limited nor
-    suspended.
-    """
-    GetPageLanguages: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetPageLanguagesReq, _user_service_pb2.GetPageLanguagesRes]
-    """Returns the language of each user who has chosen one for the pages; 1,000 ids at most."""
-    GetStandings: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]
-    """Returns the facts that moderators need, even about suspended users; 1,000 ids at most."""
-    Restrict: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]
-    """Imposes or lifts a moderator's restriction. A lifted restriction is never imposed again."""
-    AlertModerators: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.AlertModeratorsReq, _user_service_pb2.AlertModeratorsRes]
-    """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
-    WarnOfDeletion: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.WarnOfDeletionReq, _user_service_pb2.MailRes]
-    """Mails the user that a rule for automatic deletion is being set."""
-    MailAppealResult: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.MailAppealResultReq, _user_service_pb2.MailRes]
-    """Mails the user whether moderators have granted their appeal."""
-    MailUnread: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.MailUnreadReq, _user_service_pb2.MailRes]
-    """Mails the user that notifications are unread, once for each notification_id.
-    RESOURCE_EXHAUSTED if the user has had such a mail within the last 55 minutes.
-    """
-    RemoveFollows: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]
-    """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
-    RefreshImages: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RefreshImagesReq, _user_service_pb2.RefreshImagesRes]
-    """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
     GetFollowers: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]
     """Returns a page of follows, newest first; limit is 5,000 at most."""
     GetFollowing: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]
     GetFollowerIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowerIdsReq, _user_service_pb2.GetFollowerIdsRes]
     """Returns follower ids for fan-out, in order of follower id; limit is 10,000 at most."""
-    GetBells: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetBellsReq, _user_service_pb2.GetBellsRes]
-    """Returns the first 1,000 follows of these users that have the bell, by user and follower id."""
-    GetTagFollowerIds: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetTagFollowerIdsReq, _user_service_pb2.GetTagFollowerIdsRes]
-    """Returns the followers of hashtags for fan-out, in order of user id; limit is 10,000 at most."""
-    FindFollowedTags: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.FindFollowedTagsReq, _user_service_pb2.FindFollowedTagsRes]
-    """Returns the given hashtags that have a follower."""
-    GetFollowedTags: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowedTagsReq, _user_service_pb2.GetFollowedTagsRes]
-    """Returns the hashtags that a user follows, newest first, 100 at most."""
-    GetLocalProfiles: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.GetLocalProfilesReq, _user_service_pb2.GetLocalProfilesRes]
-    """Returns the profiles of local users, including suspended ones, with their consent to federate."""
-    SaveRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.RemoteProfileStruct, _user_service_pb2.RemoteUserRes]
-    """The next four calls act for a person on another server. They refuse a local user.
-    Creates or updates the person. Another person with the same handle loses it.
-    """
-    SetRemoteAvatar: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteAvatarReq, _user_service_pb2.RemoteUserRes]
-    SetRemoteRelation: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteRelationReq, _user_service_pb2.RemoteUserRes]
-    DeleteRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.RemoteUserRes]
-    MoveRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.MoveRemoteUserReq, _user_service_pb2.RemoteUserRes]
-    """Moves the relations of a remote person to the target. The caller has verified that both agree."""
-    PruneRemoteUser: _grpc.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.PruneRemoteUserRes]
-    """Deletes the person, unless they are suspended or have any relation to a user."""
 
 @_typing.type_check_only
 class UserAsyncStub(UserStub):
-    """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
-    users. A batch holds 1,000 ids at most.
+    """The public methods of accounts: see docs/api/grpc.md.
+    Ids are decimal strings. Responses omit unknown, suspended and deleted users.
+    A batch holds 1,000 ids at most.
     """
 
     def __init__(self, channel: _aio.Channel) -> None: ...
@@ -150,106 +66,22 @@ class UserAsyncStub(UserStub):
     is false and the status is OK.
     """
     GetUsers: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetUsersReq, _user_service_pb2.GetUsersRes]  # type: ignore[assignment]
-    GetOwnData: _aio.UnaryUnaryMultiCallable[_own_data_pb2.OwnDataReq, _own_data_pb2.OwnDataRes]  # type: ignore[assignment]
-    """Returns a user's own rows, including private rows, for an export."""
-    GetSiteName: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetSiteNameReq, _user_service_pb2.GetSiteNameRes]  # type: ignore[assignment]
-    """Returns the name that the administrator has given the site, which may be empty."""
-    CheckPassword: _aio.UnaryUnaryMultiCallable[_user_service_pb2.CheckPasswordReq, _user_service_pb2.CheckPasswordRes]  # type: ignore[assignment]
-    """Refuses a wrong password, and counts it as a failed attempt."""
     IncrementTweets: _aio.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsReq, _user_service_pb2.IncrementTweetsRes]  # type: ignore[assignment]
     """Adds to the number of a user's tweets. An idempotency_key is kept for 90 days and counts once."""
-    IncrementTweetsBatch: _aio.UnaryUnaryMultiCallable[_user_service_pb2.IncrementTweetsBatchReq, _user_service_pb2.IncrementTweetsBatchRes]  # type: ignore[assignment]
-    """Applies at most 1,000 increments. An increment for an unknown user does not consume its key."""
-    ListTweetCounts: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ListTweetCountsReq, _user_service_pb2.TweetCounts]  # type: ignore[assignment]
-    """Returns the stored tweet counts in order of user id, including suspended users; limit is 1,000
-    at most.
-    """
-    CorrectTweetCounts: _aio.UnaryUnaryMultiCallable[_user_service_pb2.TweetCounts, _user_service_pb2.TweetCounts]  # type: ignore[assignment]
-    """Sets each count to `counted` if it still equals `stored`, and returns the other counts; 1,000
-    at most.
-    """
     GetRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetRelationsRes]  # type: ignore[assignment]
     """Returns the current relation between the viewer and each user: follows, requests, blocks and
     mutes.
     """
-    FindRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindRelationsReq, _user_service_pb2.FindRelationsRes]  # type: ignore[assignment]
-    """Returns the relations of pairs of users, and omits pairs that have none; 1,000 pairs at most."""
-    GetContacts: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetRelationsReq, _user_service_pb2.GetContactsRes]  # type: ignore[assignment]
-    """Returns the facts that decide whether the viewer and each user may exchange messages."""
-    GetFilters: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFiltersReq, _user_service_pb2.GetFiltersRes]  # type: ignore[assignment]
-    """Returns the muted words of 40 users at most, newest first."""
-    GetListMemberIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetListMemberIdsReq, _user_service_pb2.GetListMemberIdsRes]  # type: ignore[assignment]
-    """Returns a list's members, 500 at most. Fails with NOT_FOUND unless the user owns the list."""
-    ImportRelations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ImportRelationsReq, _user_service_pb2.ImportRelationsRes]  # type: ignore[assignment]
-    """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
-    ImportPreferences: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ImportPreferencesReq, _user_service_pb2.ImportPreferencesRes]  # type: ignore[assignment]
-    """Creates lists, mutes words and follows hashtags, under the same rules as ImportRelations.
-    Existing preferences stay unchanged.
-    """
-    FindDeleted: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindDeletedReq, _user_service_pb2.FindDeletedRes]  # type: ignore[assignment]
-    """Returns the users who have no account. A suspended user has one."""
-    FindEndedSessions: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SessionsStruct, _user_service_pb2.SessionsStruct]  # type: ignore[assignment]
-    """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most."""
-    ListRevocations: _aio.UnaryUnaryMultiCallable[_user_service_pb2.ListRevocationsReq, _user_service_pb2.ListRevocationsRes]  # type: ignore[assignment]
-    """Returns a page of the revocations of access tokens that have not expired."""
-    GetUnsearchable: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetUnsearchableReq, _user_service_pb2.GetUnsearchableRes]  # type: ignore[assignment]
-    """Returns the members whose tweets the viewer's searches must not match."""
-    FindHidden: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindHiddenReq, _user_service_pb2.FindHiddenRes]  # type: ignore[assignment]
-    """Returns the users who are suspended or have no account, and the time of the query."""
-    FindDiscoverable: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindDiscoverableReq, _user_service_pb2.FindDiscoverableRes]  # type: ignore[assignment]
-    """Returns the users whose tweets may trend: discoverable, and neither locked, limited nor
-    suspended.
-    """
-    GetPageLanguages: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetPageLanguagesReq, _user_service_pb2.GetPageLanguagesRes]  # type: ignore[assignment]
-    """Returns the language of each user who has chosen one for the pages; 1,000 ids at most."""
-    GetStandings: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetStandingsReq, _user_service_pb2.GetStandingsRes]  # type: ignore[assignment]
-    """Returns the facts that moderators need, even about suspended users; 1,000 ids at most."""
-    Restrict: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RestrictReq, _user_service_pb2.RestrictRes]  # type: ignore[assignment]
-    """Imposes or lifts a moderator's restriction. A lifted restriction is never imposed again."""
-    AlertModerators: _aio.UnaryUnaryMultiCallable[_user_service_pb2.AlertModeratorsReq, _user_service_pb2.AlertModeratorsRes]  # type: ignore[assignment]
-    """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
-    WarnOfDeletion: _aio.UnaryUnaryMultiCallable[_user_service_pb2.WarnOfDeletionReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
-    """Mails the user that a rule for automatic deletion is being set."""
-    MailAppealResult: _aio.UnaryUnaryMultiCallable[_user_service_pb2.MailAppealResultReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
-    """Mails the user whether moderators have granted their appeal."""
-    MailUnread: _aio.UnaryUnaryMultiCallable[_user_service_pb2.MailUnreadReq, _user_service_pb2.MailRes]  # type: ignore[assignment]
-    """Mails the user that notifications are unread, once for each notification_id.
-    RESOURCE_EXHAUSTED if the user has had such a mail within the last 55 minutes.
-    """
-    RemoveFollows: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoveFollowsReq, _user_service_pb2.RemoveFollowsRes]  # type: ignore[assignment]
-    """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
-    RefreshImages: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RefreshImagesReq, _user_service_pb2.RefreshImagesRes]  # type: ignore[assignment]
-    """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
     GetFollowers: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]  # type: ignore[assignment]
     """Returns a page of follows, newest first; limit is 5,000 at most."""
     GetFollowing: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowersReq, _user_service_pb2.GetFollowersRes]  # type: ignore[assignment]
     GetFollowerIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowerIdsReq, _user_service_pb2.GetFollowerIdsRes]  # type: ignore[assignment]
     """Returns follower ids for fan-out, in order of follower id; limit is 10,000 at most."""
-    GetBells: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetBellsReq, _user_service_pb2.GetBellsRes]  # type: ignore[assignment]
-    """Returns the first 1,000 follows of these users that have the bell, by user and follower id."""
-    GetTagFollowerIds: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetTagFollowerIdsReq, _user_service_pb2.GetTagFollowerIdsRes]  # type: ignore[assignment]
-    """Returns the followers of hashtags for fan-out, in order of user id; limit is 10,000 at most."""
-    FindFollowedTags: _aio.UnaryUnaryMultiCallable[_user_service_pb2.FindFollowedTagsReq, _user_service_pb2.FindFollowedTagsRes]  # type: ignore[assignment]
-    """Returns the given hashtags that have a follower."""
-    GetFollowedTags: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetFollowedTagsReq, _user_service_pb2.GetFollowedTagsRes]  # type: ignore[assignment]
-    """Returns the hashtags that a user follows, newest first, 100 at most."""
-    GetLocalProfiles: _aio.UnaryUnaryMultiCallable[_user_service_pb2.GetLocalProfilesReq, _user_service_pb2.GetLocalProfilesRes]  # type: ignore[assignment]
-    """Returns the profiles of local users, including suspended ones, with their consent to federate."""
-    SaveRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.RemoteProfileStruct, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
-    """The next four calls act for a person on another server. They refuse a local user.
-    Creates or updates the person. Another person with the same handle loses it.
-    """
-    SetRemoteAvatar: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteAvatarReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
-    SetRemoteRelation: _aio.UnaryUnaryMultiCallable[_user_service_pb2.SetRemoteRelationReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
-    DeleteRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
-    MoveRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.MoveRemoteUserReq, _user_service_pb2.RemoteUserRes]  # type: ignore[assignment]
-    """Moves the relations of a remote person to the target. The caller has verified that both agree."""
-    PruneRemoteUser: _aio.UnaryUnaryMultiCallable[_user_service_pb2.DeleteRemoteUserReq, _user_service_pb2.PruneRemoteUserRes]  # type: ignore[assignment]
-    """Deletes the person, unless they are suspended or have any relation to a user."""
 
 class UserServicer(metaclass=_abc_1.ABCMeta):
-    """Reads and counts users. Ids are decimal strings. Responses omit unknown, suspended and deleted
-    users. A batch holds 1,000 ids at most.
+    """The public methods of accounts: see docs/api/grpc.md.
+    Ids are decimal strings. Responses omit unknown, suspended and deleted users.
+    A batch holds 1,000 ids at most.
     """
 
     @_abc_1.abstractmethod
@@ -270,64 +102,12 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
     ) -> _typing.Union[_user_service_pb2.GetUsersRes, _abc.Awaitable[_user_service_pb2.GetUsersRes]]: ...
 
     @_abc_1.abstractmethod
-    def GetOwnData(
-        self,
-        request: _own_data_pb2.OwnDataReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_own_data_pb2.OwnDataRes, _abc.Awaitable[_own_data_pb2.OwnDataRes]]:
-        """Returns a user's own rows, including private rows, for an export."""
-
-    @_abc_1.abstractmethod
-    def GetSiteName(
-        self,
-        request: _user_service_pb2.GetSiteNameReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetSiteNameRes, _abc.Awaitable[_user_service_pb2.GetSiteNameRes]]:
-        """Returns the name that the administrator has given the site, which may be empty."""
-
-    @_abc_1.abstractmethod
-    def CheckPassword(
-        self,
-        request: _user_service_pb2.CheckPasswordReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.CheckPasswordRes, _abc.Awaitable[_user_service_pb2.CheckPasswordRes]]:
-        """Refuses a wrong password, and counts it as a failed attempt."""
-
-    @_abc_1.abstractmethod
     def IncrementTweets(
         self,
         request: _user_service_pb2.IncrementTweetsReq,
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.IncrementTweetsRes, _abc.Awaitable[_user_service_pb2.IncrementTweetsRes]]:
         """Adds to the number of a user's tweets. An idempotency_key is kept for 90 days and counts once."""
-
-    @_abc_1.abstractmethod
-    def IncrementTweetsBatch(
-        self,
-        request: _user_service_pb2.IncrementTweetsBatchReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.IncrementTweetsBatchRes, _abc.Awaitable[_user_service_pb2.IncrementTweetsBatchRes]]:
-        """Applies at most 1,000 increments. An increment for an unknown user does not consume its key."""
-
-    @_abc_1.abstractmethod
-    def ListTweetCounts(
-        self,
-        request: _user_service_pb2.ListTweetCountsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.TweetCounts, _abc.Awaitable[_user_service_pb2.TweetCounts]]:
-        """Returns the stored tweet counts in order of user id, including suspended users; limit is 1,000
-        at most.
-        """
-
-    @_abc_1.abstractmethod
-    def CorrectTweetCounts(
-        self,
-        request: _user_service_pb2.TweetCounts,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.TweetCounts, _abc.Awaitable[_user_service_pb2.TweetCounts]]:
-        """Sets each count to `counted` if it still equals `stored`, and returns the other counts; 1,000
-        at most.
-        """
 
     @_abc_1.abstractmethod
     def GetRelations(
@@ -338,180 +118,6 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         """Returns the current relation between the viewer and each user: follows, requests, blocks and
         mutes.
         """
-
-    @_abc_1.abstractmethod
-    def FindRelations(
-        self,
-        request: _user_service_pb2.FindRelationsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.FindRelationsRes, _abc.Awaitable[_user_service_pb2.FindRelationsRes]]:
-        """Returns the relations of pairs of users, and omits pairs that have none; 1,000 pairs at most."""
-
-    @_abc_1.abstractmethod
-    def GetContacts(
-        self,
-        request: _user_service_pb2.GetRelationsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetContactsRes, _abc.Awaitable[_user_service_pb2.GetContactsRes]]:
-        """Returns the facts that decide whether the viewer and each user may exchange messages."""
-
-    @_abc_1.abstractmethod
-    def GetFilters(
-        self,
-        request: _user_service_pb2.GetFiltersReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetFiltersRes, _abc.Awaitable[_user_service_pb2.GetFiltersRes]]:
-        """Returns the muted words of 40 users at most, newest first."""
-
-    @_abc_1.abstractmethod
-    def GetListMemberIds(
-        self,
-        request: _user_service_pb2.GetListMemberIdsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetListMemberIdsRes, _abc.Awaitable[_user_service_pb2.GetListMemberIdsRes]]:
-        """Returns a list's members, 500 at most. Fails with NOT_FOUND unless the user owns the list."""
-
-    @_abc_1.abstractmethod
-    def ImportRelations(
-        self,
-        request: _user_service_pb2.ImportRelationsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.ImportRelationsRes, _abc.Awaitable[_user_service_pb2.ImportRelationsRes]]:
-        """Follows, blocks or mutes for a user, by the rules of the user's own requests; 100 at most."""
-
-    @_abc_1.abstractmethod
-    def ImportPreferences(
-        self,
-        request: _user_service_pb2.ImportPreferencesReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.ImportPreferencesRes, _abc.Awaitable[_user_service_pb2.ImportPreferencesRes]]:
-        """Creates lists, mutes words and follows hashtags, under the same rules as ImportRelations.
-        Existing preferences stay unchanged.
-        """
-
-    @_abc_1.abstractmethod
-    def FindDeleted(
-        self,
-        request: _user_service_pb2.FindDeletedReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.FindDeletedRes, _abc.Awaitable[_user_service_pb2.FindDeletedRes]]:
-        """Returns the users who have no account. A suspended user has one."""
-
-    @_abc_1.abstractmethod
-    def FindEndedSessions(
-        self,
-        request: _user_service_pb2.SessionsStruct,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.SessionsStruct, _abc.Awaitable[_user_service_pb2.SessionsStruct]]:
-        """Returns the given sessions and app tokens that were ended or revoked; 1,000 at most."""
-
-    @_abc_1.abstractmethod
-    def ListRevocations(
-        self,
-        request: _user_service_pb2.ListRevocationsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.ListRevocationsRes, _abc.Awaitable[_user_service_pb2.ListRevocationsRes]]:
-        """Returns a page of the revocations of access tokens that have not expired."""
-
-    @_abc_1.abstractmethod
-    def GetUnsearchable(
-        self,
-        request: _user_service_pb2.GetUnsearchableReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetUnsearchableRes, _abc.Awaitable[_user_service_pb2.GetUnsearchableRes]]:
-        """Returns the members whose tweets the viewer's searches must not match."""
-
-    @_abc_1.abstractmethod
-    def FindHidden(
-        self,
-        request: _user_service_pb2.FindHiddenReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.FindHiddenRes, _abc.Awaitable[_user_service_pb2.FindHiddenRes]]:
-        """Returns the users who are suspended or have no account, and the time of the query."""
-
-    @_abc_1.abstractmethod
-    def FindDiscoverable(
-        self,
-        request: _user_service_pb2.FindDiscoverableReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.FindDiscoverableRes, _abc.Awaitable[_user_service_pb2.FindDiscoverableRes]]:
-        """Returns the users whose tweets may trend: discoverable, and neither locked, limited nor
-        suspended.
-        """
-
-    @_abc_1.abstractmethod
-    def GetPageLanguages(
-        self,
-        request: _user_service_pb2.GetPageLanguagesReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetPageLanguagesRes, _abc.Awaitable[_user_service_pb2.GetPageLanguagesRes]]:
-        """Returns the language of each user who has chosen one for the pages; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def GetStandings(
-        self,
-        request: _user_service_pb2.GetStandingsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetStandingsRes, _abc.Awaitable[_user_service_pb2.GetStandingsRes]]:
-        """Returns the facts that moderators need, even about suspended users; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def Restrict(
-        self,
-        request: _user_service_pb2.RestrictReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.RestrictRes, _abc.Awaitable[_user_service_pb2.RestrictRes]]:
-        """Imposes or lifts a moderator's restriction. A lifted restriction is never imposed again."""
-
-    @_abc_1.abstractmethod
-    def AlertModerators(
-        self,
-        request: _user_service_pb2.AlertModeratorsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.AlertModeratorsRes, _abc.Awaitable[_user_service_pb2.AlertModeratorsRes]]:
-        """Mails moderators that reports or appeals about these users are pending; 1,000 ids at most."""
-
-    @_abc_1.abstractmethod
-    def WarnOfDeletion(
-        self,
-        request: _user_service_pb2.WarnOfDeletionReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.MailRes, _abc.Awaitable[_user_service_pb2.MailRes]]:
-        """Mails the user that a rule for automatic deletion is being set."""
-
-    @_abc_1.abstractmethod
-    def MailAppealResult(
-        self,
-        request: _user_service_pb2.MailAppealResultReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.MailRes, _abc.Awaitable[_user_service_pb2.MailRes]]:
-        """Mails the user whether moderators have granted their appeal."""
-
-    @_abc_1.abstractmethod
-    def MailUnread(
-        self,
-        request: _user_service_pb2.MailUnreadReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.MailRes, _abc.Awaitable[_user_service_pb2.MailRes]]:
-        """Mails the user that notifications are unread, once for each notification_id.
-        RESOURCE_EXHAUSTED if the user has had such a mail within the last 55 minutes.
-        """
-
-    @_abc_1.abstractmethod
-    def RemoveFollows(
-        self,
-        request: _user_service_pb2.RemoveFollowsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.RemoveFollowsRes, _abc.Awaitable[_user_service_pb2.RemoveFollowsRes]]:
-        """Deletes a few hundred follows of a deleted account. Call it until it finds none."""
-
-    @_abc_1.abstractmethod
-    def RefreshImages(
-        self,
-        request: _user_service_pb2.RefreshImagesReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.RefreshImagesRes, _abc.Awaitable[_user_service_pb2.RefreshImagesRes]]:
-        """Updates the users' copies of their avatars and headers from media; 1,000 ids at most."""
 
     @_abc_1.abstractmethod
     def GetFollowers(
@@ -535,92 +141,5 @@ class UserServicer(metaclass=_abc_1.ABCMeta):
         context: _ServicerContext,
     ) -> _typing.Union[_user_service_pb2.GetFollowerIdsRes, _abc.Awaitable[_user_service_pb2.GetFollowerIdsRes]]:
         """Returns follower ids for fan-out, in order of follower id; limit is 10,000 at most."""
-
-    @_abc_1.abstractmethod
-    def GetBells(
-        self,
-        request: _user_service_pb2.GetBellsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetBellsRes, _abc.Awaitable[_user_service_pb2.GetBellsRes]]:
-        """Returns the first 1,000 follows of these users that have the bell, by user and follower id."""
-
-    @_abc_1.abstractmethod
-    def GetTagFollowerIds(
-        self,
-        request: _user_service_pb2.GetTagFollowerIdsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetTagFollowerIdsRes, _abc.Awaitable[_user_service_pb2.GetTagFollowerIdsRes]]:
-        """Returns the followers of hashtags for fan-out, in order of user id; limit is 10,000 at most."""
-
-    @_abc_1.abstractmethod
-    def FindFollowedTags(
-        self,
-        request: _user_service_pb2.FindFollowedTagsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.FindFollowedTagsRes, _abc.Awaitable[_user_service_pb2.FindFollowedTagsRes]]:
-        """Returns the given hashtags that have a follower."""
-
-    @_abc_1.abstractmethod
-    def GetFollowedTags(
-        self,
-        request: _user_service_pb2.GetFollowedTagsReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetFollowedTagsRes, _abc.Awaitable[_user_service_pb2.GetFollowedTagsRes]]:
-        """Returns the hashtags that a user follows, newest first, 100 at most."""
-
-    @_abc_1.abstractmethod
-    def GetLocalProfiles(
-        self,
-        request: _user_service_pb2.GetLocalProfilesReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.GetLocalProfilesRes, _abc.Awaitable[_user_service_pb2.GetLocalProfilesRes]]:
-        """Returns the profiles of local users, including suspended ones, with their consent to federate."""
-
-    @_abc_1.abstractmethod
-    def SaveRemoteUser(
-        self,
-        request: _user_service_pb2.RemoteProfileStruct,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]:
-        """The next four calls act for a person on another server. They refuse a local user.
-        Creates or updates the person. Another person with the same handle loses it.
-        """
-
-    @_abc_1.abstractmethod
-    def SetRemoteAvatar(
-        self,
-        request: _user_service_pb2.SetRemoteAvatarReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]: ...
-
-    @_abc_1.abstractmethod
-    def SetRemoteRelation(
-        self,
-        request: _user_service_pb2.SetRemoteRelationReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]: ...
-
-    @_abc_1.abstractmethod
-    def DeleteRemoteUser(
-        self,
-        request: _user_service_pb2.DeleteRemoteUserReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]: ...
-
-    @_abc_1.abstractmethod
-    def MoveRemoteUser(
-        self,
-        request: _user_service_pb2.MoveRemoteUserReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.RemoteUserRes, _abc.Awaitable[_user_service_pb2.RemoteUserRes]]:
-        """Moves the relations of a remote person to the target. The caller has verified that both agree."""
-
-    @_abc_1.abstractmethod
-    def PruneRemoteUser(
-        self,
-        request: _user_service_pb2.DeleteRemoteUserReq,
-        context: _ServicerContext,
-    ) -> _typing.Union[_user_service_pb2.PruneRemoteUserRes, _abc.Awaitable[_user_service_pb2.PruneRemoteUserRes]]:
-        """Deletes the person, unless they are suspended or have any relation to a user."""
 
 def add_UserServicer_to_server(servicer: UserServicer, server: _typing.Union[_grpc.Server, _aio.Server]) -> None: ...

@@ -49,9 +49,9 @@ def remove_and_ban(media_ids: Collection[int]) -> None:
         remove(copies)
 
 
-def find_banned(media_ids: Collection[int]) -> list[int]:
+def find_banned(media_ids: Collection[int]) -> set[int]:
     """Includes lifted bans, because their uploads stay removed."""
-    return list(Ban.objects.filter(id__in=media_ids).values_list("id", flat=True))
+    return set(Ban.objects.filter(id__in=media_ids).values_list("id", flat=True))
 
 
 def remove_as_staff(rows: QuerySet[Media], *, moderator: str) -> None:

@@ -46,13 +46,13 @@ def list_scheduled(
     return _page(rows.filter(position__gt=cursor or 0).order_by("position"), limit)
 
 
-def find_failed(draft_ids: Collection[int]) -> list[int]:
+def find_failed(draft_ids: Collection[int]) -> set[int]:
     drafts = Draft.objects.filter(id__in=draft_ids).exclude(failure="")
-    return list(drafts.values_list("id", flat=True))
+    return set(drafts.values_list("id", flat=True))
 
 
-def find_drafted_media(media_ids: Collection[int]) -> list[int]:
-    return list(DraftMedia.objects.filter(pk__in=media_ids).values_list("pk", flat=True))
+def find_drafted_media(media_ids: Collection[int]) -> set[int]:
+    return set(DraftMedia.objects.filter(pk__in=media_ids).values_list("pk", flat=True))
 
 
 def _page(rows: QuerySet[Draft], limit: int) -> Page[Draft]:

@@ -30,7 +30,7 @@ def describe_known(ids_by_key: dict[str, int]) -> list[KnownTweet]:
         KnownTweet(
             key=key,
             id=id,
-            media_ids=[attachment.id for attachment in media.load(tweets[id].media)],
+            media_ids=tuple(attachment.id for attachment in media.load(tweets[id].media)),
             is_repairable=repairable_keys.get(id) == key,
             visibility=tweets[id].visibility,
         )

@@ -27,6 +27,6 @@ def find_by_ids(ids: Collection[int]) -> list[KnownPost]:
     return list(map(KnownPost._make, rows))
 
 
-def find_users_with_content(user_ids: Collection[int]) -> list[int]:
+def find_users_with_content(user_ids: Collection[int]) -> set[int]:
     rows = execute_with_values("tweets", _WITH_CONTENT_SQL, [(id,) for id in user_ids])
-    return [id for (id,) in rows]
+    return {id for (id,) in rows}

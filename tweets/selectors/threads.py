@@ -114,7 +114,7 @@ def find_ancestors(tweet: ThreadPosition) -> Ancestors:
     return Ancestors(ids[-MAX_ANCESTORS:], len(ids) > MAX_ANCESTORS)
 
 
-def find_thread_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
+def find_thread_mutes(pairs: Collection[ThreadMute]) -> set[ThreadMute]:
     """Returns the pairs whose user muted the tweet's thread or chat.
 
     Runs one query, and two more if there are direct messages.
@@ -125,7 +125,7 @@ def find_thread_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:
     muted_pairs = {ThreadMute(*pair) for *pair, _, is_muted in rows if is_muted}
     if messages := [ThreadMute(*pair) for *pair, visibility, _ in rows if visibility == MENTIONED]:
         muted_pairs.update(_find_chat_mutes(messages))
-    return [pair for pair in pairs if pair in muted_pairs]
+    return muted_pairs
 
 
 def _find_chat_mutes(pairs: Collection[ThreadMute]) -> list[ThreadMute]:

@@ -21,7 +21,7 @@ ALL_SERVICES = (
     *("accounts", "tweets", "feed", "search", "notifications", "media", "live", "web"),
     *SERVICE_HOSTS,
 )
-# The services that this process serves: their URLs, gRPC servicers and event handlers.
+# The services that this process serves: their URLs, RPCs and event handlers.
 SERVICES: list[str] = env.list("SERVICES", list(ALL_SERVICES))
 if unknown := set(SERVICES) - set(ALL_SERVICES):
     raise ImproperlyConfigured(f"SERVICES: there is no service {min(unknown)!r}")

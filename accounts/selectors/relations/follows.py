@@ -6,7 +6,7 @@ from typing import Literal
 
 import orjson
 from django.db import connections
-from django.db.models import Min, Q, QuerySet
+from django.db.models import Q, QuerySet
 
 from accounts import models
 from accounts.selectors.people import Person, get_people, without_blocked
@@ -187,27 +187,18 @@ def list_bells(author_ids: Collection[int], *, after_id: int, limit: int) -> lis
 
 
 def get_tag_follower_ids(
-    tags: Collection[str],
-    *,
-    before_id: int,
-    among: Collection[int] | None = None,
-    after_id: int,
-    limit: int,
-) -> Page[tuple[int, int]]:
+    tags: Collection[str], *, among: Collection[int] | None = None, after_id: int, limit: int
+) -> Page[int]:
     """Returns a page of the users who follow any of the hashtags, in ascending order of id.
 
-    Only follows with an id below `before_id` are considered, and only users whose id is above
-    `after_id` and, if it is given, in `among`. Each item is a pair of the user's id and the id of
-    their earliest matching follow.
+    Only users whose id is above `after_id` and, if it is given, in `among` are considered.
     """
     valid_tags = [tag for tag in tags if "\0" not in tag]
-    rows = models.TagFollow.objects.filter(
-        tag__in=valid_tags, id__lt=before_id, user_id__gt=after_id
-    )
+    rows = models.TagFollow.objects.filter(tag__in=valid_tags, user_id__gt=after_id)
     if among is not None:
         rows = rows.filter(user_id__in=among)
-    follows = rows.order_by("user_id").values_list("user_id").annotate(Min("id"))
-    return cut_page(list(follows[: limit + 1]), limit, key=lambda follow: follow[0])
+    user_ids = rows.order_by("user_id").values_list("user_id", flat=True).distinct()
+    return cut_page(list(user_ids[: limit + 1]), limit, key=lambda id: id)
 
 
 def find_followed_tags(tags: Collection[str]) -> list[str]:

@@ -6,6 +6,7 @@ from itertools import product
 from typing import Any
 
 import pytest
+from django.conf import settings as django_settings
 from django.test import Client
 from django.urls import get_resolver
 from pytest_django import Settings
@@ -14,7 +15,7 @@ from accounts import services
 from accounts.models import User
 from common.errors import Unauthenticated
 from grpc_services.people import acting
-from grpc_services.servers import GRPC_SERVICE_NAMES, Server
+from grpc_services.servers import Server
 from mastodon_api.sessions import forget_sessions
 from operations import remote
 from operations.declaring import Operation, operations_of
@@ -177,7 +178,11 @@ def test_a_suspended_member_reads_nothing(prefix: str, values: dict[str, str], b
 
 
 def list_operations() -> list[Operation[Any, Any]]:
-    return [operation for service in GRPC_SERVICE_NAMES for operation in operations_of(service)]
+    return [
+        operation
+        for service in django_settings.GRPC_CHANNELS
+        for operation in operations_of(service)
+    ]
 
 
 @pytest.mark.core
@@ -189,7 +194,7 @@ def test_only_the_listed_operations_are_for_strangers() -> None:
 
 @pytest.fixture
 def _over_grpc(settings: Settings) -> Iterator[None]:
-    server = Server(*GRPC_SERVICE_NAMES, address="127.0.0.1:0")
+    server = Server(*settings.GRPC_CHANNELS, address="127.0.0.1:0")
     server.start()
     settings.GRPC_CHANNELS = dict.fromkeys(settings.GRPC_CHANNELS, network(server.port))
     reset_channels()

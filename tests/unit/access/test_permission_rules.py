@@ -15,10 +15,9 @@ from common.permissions import Rule
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.contacts import Contact
 from grpc_services.clients.polls import Poll
-from grpc_services.clients.sharing import PROFILE
+from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import TWEET
 from grpc_services.generated.tweet_service_pb2 import TweetStruct
-from grpc_services.generated.user_service_pb2 import LocalProfileStruct
 from moderation.permissions import Moderator
 from tests.unit.access import rule_table
 
@@ -30,10 +29,10 @@ class Account:
 
 
 _ANYONE = Contact(is_gone=False, blocked_at=None, refuses_new_chats=False, following=False)
-_SHARING = PROFILE.from_proto(LocalProfileStruct(federates_from=5))
+_SHARING = LocalProfile(user=None, sharing_start_id=5, is_suspended=False, is_discoverable=False)
 _FACTS: dict[str, Any] = {
     "sharing": _SHARING,
-    "not_sharing": replace(_SHARING, federates_from=0),
+    "not_sharing": replace(_SHARING, sharing_start_id=0),
     "its_author": {1: _SHARING},
     "new_tweet": TWEET.from_proto(TweetStruct(id="6", entry_id="6", user_id="1")),
     "old_tweet": TWEET.from_proto(TweetStruct(id="4", entry_id="4", user_id="1")),

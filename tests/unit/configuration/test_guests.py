@@ -22,7 +22,7 @@ def test_a_guest_follows_its_hosts_variables() -> None:
     assert found["SERVICES"] == ["notifications", "moderation", "federation"]
     assert found["SERVICE_DATABASES"]["federation"] == "notifications"
     assert found["SERVICE_DATABASES"]["moderation"] == "notifications"
-    assert found["GRPC_CHANNELS"]["archives"]["TARGET"] == "127.0.0.1:1"
+    assert found["GRPC_CHANNELS"]["archives"] == "127.0.0.1:1"
 
 
 def test_the_hosts_server_answers_for_its_guest(

@@ -201,7 +201,7 @@ class TestFollowing:
         else:
             follower.unfollow(writer)
         follow_or_unfollow = pending()
-        read = tweets.get_entry_ids
+        read = tweets.get_author_tweets
         posted: list[int] = []
 
         def read_then_push(*args, **kwargs):
@@ -211,7 +211,7 @@ class TestFollowing:
                 push(posted[0], writer.id, [follower.id])
             return found
 
-        monkeypatch.setattr(tweets, "get_entry_ids", read_then_push)
+        monkeypatch.setattr(tweets, "get_author_tweets", read_then_push)
         deliver(follow_or_unfollow)
         assert posted
         assert follower.feed_ids() == (posted if following else [])

@@ -1,4 +1,4 @@
-"""The accounts client's functions for users, and its limits, over both transports."""
+"""The accounts client's functions for users, over both transports."""
 
 from collections.abc import Callable
 from dataclasses import fields, replace
@@ -9,16 +9,13 @@ import pytest
 from django.db import connections
 
 from accounts import services
-from accounts.models import Follow as FollowRow
-from accounts.models import TagFollow
 from accounts.models import User as UserRow
 from accounts.selectors import find_hidden_users
 from common.database.transactions import alias, now_us
-from grpc_services.clients import accounts, tag_follows
+from grpc_services.clients import accounts
 from grpc_services.clients.accounts import ProfileField, User
 from grpc_services.clients.media import Attachment, dump_one
-from grpc_services.generated import user_service_pb2 as pb
-from tests.support.factories import FollowFactory, UserFactory
+from tests.support.factories import FollowFactory
 
 SERVICES = (accounts.SERVICE,)
 
@@ -85,12 +82,6 @@ def test_find_user_does_not_find_unknown_or_suspended_users(alice: UserRow, bob:
     assert accounts.find_user(username="al\x00ice") is None
 
 
-def test_a_malformed_id_is_unknown_not_an_error(alice: UserRow) -> None:
-    for text in ("nonexistent-uuid", "007", "+5", "9" * 30, "", "\x00"):
-        answer = accounts.stub().GetUser(pb.GetUserReq(user_id=text))
-        assert (answer.valid, answer.HasField("user")) == (False, False)
-
-
 def test_get_users_leaves_out_unknown_and_suspended_users(
     alice: UserRow, bob: UserRow, carol: UserRow
 ) -> None:
@@ -101,11 +92,6 @@ def test_get_users_leaves_out_unknown_and_suspended_users(
         bob.id: "bob",
     }
     assert accounts.get_users([]) == {}
-
-
-def test_get_users_ignores_malformed_ids(alice: UserRow) -> None:
-    request = pb.GetUsersReq(user_ids=["x", str(alice.id), "007", ""])
-    assert [user.username for user in accounts.stub().GetUsers(request).users] == ["alice"]
 
 
 def test_find_deleted_returns_users_without_an_account(alice: UserRow, bob: UserRow) -> None:
@@ -142,12 +128,7 @@ def test_a_later_answer_of_find_hidden_has_a_higher_time(alice: UserRow) -> None
     assert times == sorted(set(times))
 
 
-# Limits
-
-
-def test_requests_at_the_limit_are_answered() -> None:
-    assert accounts.get_followers(user_id=1, limit=5000).items == []
-    assert list(accounts.get_follower_ids(user_id=1, limit=10_000).items) == []
+# Batches
 
 
 def test_the_client_takes_lists_of_any_length(alice: UserRow, bob: UserRow) -> None:
@@ -160,21 +141,3 @@ def test_the_client_takes_lists_of_any_length(alice: UserRow, bob: UserRow) -> N
     assert accounts.find_hidden(ids).user_ids == set(others)
     assert accounts.get_relations(viewer_id=alice.id, user_ids=ids)[bob.id].following
     assert accounts.find_followers(bob.id, among=[*others, alice.id]) == {alice.id}
-
-
-def test_the_default_page_has_100_follows(alice: UserRow) -> None:
-    users = [UserFactory.build() for _ in range(101)]
-    UserRow.objects.bulk_create(users)
-    FollowRow.objects.bulk_create(
-        [FollowFactory.build(follower=user, following=alice) for user in users]
-    )
-    answer = accounts.stub().GetFollowers(pb.GetFollowersReq(user_id=str(alice.id)))
-    assert len(answer.follows) == 100
-    assert answer.next_cursor == answer.follows[-1].id
-
-
-def test_a_number_above_all_ids_follows_no_hashtag(alice: UserRow) -> None:
-    TagFollow.objects.create(id=5, user=alice, tag="a")
-
-    assert tag_follows.find_tag_followers(["a"], among=[2**63, alice.id]) == {alice.id}
-    assert tag_follows.find_tag_followers(["a"], among=[2**64 - 1]) == set()

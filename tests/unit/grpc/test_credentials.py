@@ -23,7 +23,7 @@ from grpc_services.channels import network_channel
 from grpc_services.clients.calls import call
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.generated.user_service_pb2_grpc import UserStub
-from grpc_services.servers import GRPC_SERVICE_NAMES, Server
+from grpc_services.servers import Server
 from tests.support.servers.certificates import DAY, Authority
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -144,7 +144,7 @@ def test_a_process_with_the_wrong_key_reports_an_outage(
 def test_health_needs_no_token_but_reflection_does(settings: Any, serve: Serve) -> None:
     settings.GRPC_TOKEN_KEYS = [KEY]
     with grpc.insecure_channel(serve()) as channel:
-        request = health_pb2.HealthCheckRequest(service=GRPC_SERVICE_NAMES["accounts"][0])
+        request = health_pb2.HealthCheckRequest(service="accounts")
         health = health_pb2_grpc.HealthStub(channel).Check(request, timeout=5)
         assert health.status == health_pb2.HealthCheckResponse.SERVING
 

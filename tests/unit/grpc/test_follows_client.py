@@ -10,9 +10,7 @@ from accounts.models import Block, Mute, TagFollow
 from accounts.models import Follow as FollowRow
 from accounts.models import User as UserRow
 from grpc_services.clients import accounts, tag_follows
-from grpc_services.clients.accounts import Follow, Relation
-from grpc_services.clients.calls import call
-from grpc_services.generated import user_service_pb2 as pb
+from grpc_services.clients.accounts import Relation
 from tests.support.factories import FollowFactory, UserFactory
 
 SERVICES = (accounts.SERVICE,)
@@ -88,8 +86,6 @@ def test_remove_follows_deletes_the_follows_of_a_deleted_account(
     assert accounts.remove_follows(user_id=alice.id)
     assert not accounts.remove_follows(user_id=alice.id)
     assert not FollowRow.objects.exists()
-    request = pb.RemoveFollowsReq(user_id="x")
-    assert not call(accounts.stub().RemoveFollows, request, "accounts").found
 
 
 def test_follows_of_a_deleted_account_are_no_relation(alice: UserRow, bob: UserRow) -> None:
@@ -100,9 +96,7 @@ def test_follows_of_a_deleted_account_are_no_relation(alice: UserRow, bob: UserR
 
 
 def test_an_unknown_viewer_follows_nobody(alice: UserRow) -> None:
-    request = pb.GetRelationsReq(viewer_id="x", user_ids=[str(alice.id), "007"])
-    (relation,) = accounts.stub().GetRelations(request).relations
-    assert (relation.following, relation.followed_by) == (False, False)
+    assert accounts.get_relations([alice.id], viewer_id=1) == {alice.id: Relation()}
     assert accounts.get_relations(viewer_id=1, user_ids=[]) == {}
 
 
@@ -111,53 +105,14 @@ def make_followers(user: UserRow, count: int) -> list[FollowRow]:
     return [FollowFactory.create(following=user) for _ in range(count)][::-1]
 
 
-def test_get_followers_starts_with_the_newest(alice: UserRow) -> None:
-    rows = make_followers(alice, 5)
-    seen: list[Follow] = []
-    cursor: int | None = None
-    while not seen or cursor is not None:
-        page = accounts.get_followers(user_id=alice.id, cursor=cursor, limit=2)
-        seen += page.items
-        cursor = page.next
-    assert [follow.id for follow in seen] == [row.id for row in rows]
-    assert seen[0] == Follow(
-        id=rows[0].id,
-        follower_id=rows[0].follower_id,
-        following_id=alice.id,
-        created_at=rows[0].created_at,
-    )
-
-
 def test_following_ids_continue_over_pages_without_suspended_users(
     alice: UserRow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(accounts, "MAX_FOLLOWS", 2)
+    monkeypatch.setattr("accounts.rpcs.relations.MAX_FOLLOWS", 2)
     ids = [FollowFactory.create(follower=alice).following_id for _ in range(6)]
     UserRow.objects.filter(id=ids.pop(2)).update(suspended_at=timezone.now())
 
     assert list(accounts.iter_following_ids(alice.id)) == ids[::-1]
-
-
-def test_followers_can_be_listed_as_ids(alice: UserRow) -> None:
-    rows = [FollowFactory.create(following=alice) for _ in range(3)]
-    request = pb.GetFollowersReq(user_id=str(alice.id), limit=2, ids_only=True)
-
-    assert accounts.stub().GetFollowers(request) == pb.GetFollowersRes(
-        user_ids=[rows[2].follower_id, rows[1].follower_id], next_cursor=str(rows[1].id)
-    )
-
-
-def test_get_following_starts_with_the_newest(alice: UserRow) -> None:
-    rows = [FollowFactory.create(follower=alice) for _ in range(3)]
-    page = accounts.get_following(user_id=alice.id, limit=2)
-    assert [follow.following_id for follow in page.items] == [
-        rows[2].following_id,
-        rows[1].following_id,
-    ]
-    assert page.next == rows[1].id
-    assert list(accounts.iter_following_ids(alice.id)) == [
-        row.following_id for row in reversed(rows)
-    ]
 
 
 def test_lists_leave_suspended_users_out_but_fan_out_includes_them(
@@ -166,8 +121,7 @@ def test_lists_leave_suspended_users_out_but_fan_out_includes_them(
     FollowFactory.create(follower=bob, following=alice)
     FollowFactory.create(follower=alice, following=bob)
     services.suspend(user_id=bob.id)
-    assert accounts.get_followers(user_id=alice.id).items == []
-    assert accounts.get_following(user_id=alice.id).items == []
+    assert list(accounts.iter_following_ids(alice.id)) == []
     assert accounts.get_follower_ids(user_id=alice.id).items == [bob.id]
 
 
@@ -201,12 +155,10 @@ def test_followers_of_hashtags_come_once_and_in_pages(
 def test_later_pages_have_no_followers_of_other_users(alice: UserRow, carol: UserRow) -> None:
     first_id, second_id = sorted(row.follower_id for row in make_followers(alice, 2))
     make_followers(carol, 1)
-    answer = accounts.stub().GetFollowerIds(
-        pb.GetFollowerIdsReq(
-            user_id=str(alice.id), cursor=first_id, limit=10, other_user_ids=[str(carol.id)]
-        )
+    page, others = accounts.list_follower_ids(
+        alice.id, other_ids=[carol.id], after_id=first_id, limit=10
     )
-    assert (list(answer.follower_ids), list(answer.others)) == ([second_id], [])
+    assert (list(page.items), others) == ([second_id], {})
 
 
 def test_get_follower_ids_has_no_next_page_after_a_full_last_page(alice: UserRow) -> None:
@@ -233,19 +185,14 @@ def test_an_answer_has_all_followers_of_another_user_or_none(
 ) -> None:
     make_followers(alice, 2)
     make_followers(carol, 3)
-    others = [str(carol.id), str(bob.id), "x"]
     for limit, expected in {4: {bob.id: 0}, 5: {bob.id: 0, carol.id: 3}, 1: {}}.items():
-        answer = accounts.stub().GetFollowerIds(
-            pb.GetFollowerIdsReq(user_id=str(alice.id), limit=limit, other_user_ids=others)
+        _, others = accounts.list_follower_ids(
+            alice.id, other_ids=[carol.id, bob.id], after_id=0, limit=limit
         )
-        found = {int(other.user_id): len(other.follower_ids) for other in answer.others}
+        found = {id: len(follower_ids) for id, follower_ids in others.items()}
         assert found == expected
 
 
 def test_an_unknown_user_has_no_follows() -> None:
-    assert accounts.get_followers(user_id=7).items == []
-    assert accounts.get_following(user_id=7).items == []
+    assert list(accounts.iter_following_ids(7)) == []
     assert list(accounts.get_follower_ids(user_id=7).items) == []
-    assert (
-        list(accounts.stub().GetFollowerIds(pb.GetFollowerIdsReq(user_id="x")).follower_ids) == []
-    )

@@ -1,49 +1,43 @@
-"""For any bytes, an RPC answers with an expected status and reveals no internals."""
+"""For any bytes, a public method answers with an expected status and reveals no internals."""
 
-import re
 from collections.abc import Iterator
 from math import inf, nan
 from typing import Any
 
 import grpc
 import pytest
-from django.db import connection, transaction
+from django.db import connection
 from google.protobuf import descriptor_pool, message_factory
 from google.protobuf.descriptor import FieldDescriptor, MethodDescriptor
 from google.protobuf.message import DecodeError, Message
 from hypothesis import given
 from hypothesis import strategies as st
 
-from accounts.auth import tokens
 from accounts.models import User
+from accounts.servicer import UserServicer
 from grpc_services import same_version
-from grpc_services.channels import Context, InProcessChannel
+from grpc_services.channels import PUBLIC_SERVICES
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.errors import to_status
-from grpc_services.people import acting, caller_metadata
-from grpc_services.servers import GRPC_SERVICE_NAMES, Server
+from grpc_services.servers import Server
 from tests.support.factories import FollowFactory, TweetFactory
+from tests.support.rollback import rolled_back
+from tweets.servicer import TweetServicer
 
 pytestmark = pytest.mark.slow
 
 METHODS: dict[str, tuple[str, MethodDescriptor]] = {
     f"{name}/{method.name}": (service, method)
-    for service, names in GRPC_SERVICE_NAMES.items()
-    for name in names
+    for service, name in PUBLIC_SERVICES.items()
     for method in descriptor_pool.Default().FindServiceByName(name).methods
 }
+SERVICERS = {"accounts": UserServicer(), "tweets": TweetServicer()}
 # INTERNAL and UNKNOWN would be bugs of ours.
 EXPECTED_STATUSES = {
     grpc.StatusCode.OK,
     grpc.StatusCode.INVALID_ARGUMENT,
     grpc.StatusCode.NOT_FOUND,
     grpc.StatusCode.FAILED_PRECONDITION,
-}
-# A person may also lack the permission or the password, or choose a taken name.
-STATUSES_OF_PEOPLE = {
-    grpc.StatusCode.PERMISSION_DENIED,
-    grpc.StatusCode.UNAUTHENTICATED,
-    grpc.StatusCode.ALREADY_EXISTS,
 }
 INTERNALS = ("Traceback", "SELECT", "INSERT", "sqlite", "psycopg", "django", ".py", "accounts_user")
 INTEGERS = {
@@ -92,25 +86,15 @@ def fields(described: Any, known: dict[str, str]) -> st.SearchStrategy[dict[str,
 
 @pytest.mark.parametrize("name", METHODS)
 def test_any_message_gets_an_expected_status(db: None, name: str) -> None:
-    service, method = METHODS[name]
+    _, method = METHODS[name]
     follow = FollowFactory.create()
     tweet = TweetFactory.create(user_id=follow.follower_id)
     known = {"user": str(follow.follower_id), "tweet": str(tweet.id), "name": "user-1"}
-    handler = InProcessChannel(service).handlers[f"/{name}"]
-    expected = EXPECTED_STATUSES
-    if method.name == "CheckPassword":
-        expected = expected | STATUSES_OF_PEOPLE
-    if "Remote" in method.name:  # these refuse the local user
-        expected = expected | {grpc.StatusCode.PERMISSION_DENIED}
-    if method.name == "MailUnread":  # it refuses a second mail within the hour
-        expected = expected | {grpc.StatusCode.RESOURCE_EXHAUSTED}
-    person = tokens.issue(User.objects.get(id=follow.follower_id)).token
 
     @given(body=messages(method.input_type, known) | st.binary(max_size=200))
     def ask(body: bytes) -> None:
-        with acting(token=person, address="127.0.0.1"):
-            status, details = answer(handler, body, name)
-        assert status in expected, details
+        status, details = answer(name, body)
+        assert status in EXPECTED_STATUSES, details
         assert not any(word in details for word in INTERNALS), details
         assert connection.is_usable()
 
@@ -122,7 +106,6 @@ EXTREMES: dict[int, tuple[object, ...]] = {
     FieldDescriptor.TYPE_DOUBLE: (-inf, inf, nan),
     FieldDescriptor.TYPE_STRING: ("9" * 19, "a\x00"),  # above all ids; refused by PostgreSQL
 }
-OPTIONS = re.compile(r"(\w+): must be one of (.+)")
 
 
 def test_an_extreme_value_in_any_field_is_no_internal_error(alice: User) -> None:
@@ -133,34 +116,23 @@ def test_an_extreme_value_in_any_field_is_no_internal_error(alice: User) -> None
         FieldDescriptor.TYPE_UINT32: 1,
         FieldDescriptor.TYPE_STRING: str(alice.id),
         "delta": 1,
-        "email": "dave@example.com",
-        "language": "en",
+        "tweeted_on": "",
     }
     TweetFactory.create(id=alice.id, user_id=alice.id)  # so the usual id names a tweet, too
 
-    with acting(token=tokens.issue(alice).token, address="127.0.0.1"):
-        failed = [f"{name}: {request}" for name in METHODS for request in find_failing(name, usual)]
+    failed = [f"{name}: {request}" for name in METHODS for request in find_failing(name, usual)]
 
     assert not failed, "\n".join(failed)
 
 
 def find_failing(name: str, usual: dict[Any, object]) -> Iterator[dict[str, object]]:
-    """Sends the extreme values. If a refusal lists a field's options, does so again with each."""
-    service, method = METHODS[name]
-    handler = InProcessChannel(service).handlers[f"/{name}"]
-    made = message_factory.GetMessageClass(method.input_type)
-    options: dict[str, str] = {}
-    for request in with_one_extreme(method.input_type, usual):
-        before = transaction.savepoint_create()
-        status, details = answer(handler, made(**request).SerializeToString(), name)
-        transaction.savepoint_rollback(before)  # each request finds the same rows
-        if status not in EXPECTED_STATUSES | STATUSES_OF_PEOPLE:
+    described = METHODS[name][1].input_type
+    for request in with_one_extreme(described, usual):
+        body = message_factory.GetMessageClass(described)(**request).SerializeToString()
+        with rolled_back():  # each request finds the same rows
+            status, _ = answer(name, body)
+        if status not in EXPECTED_STATUSES:
             yield request
-        elif (refusal := OPTIONS.fullmatch(details)) and refusal[1] not in usual:
-            options[refusal[1]] = refusal[2]
-    for field, listed in options.items():
-        for option in listed.split(", "):
-            yield from find_failing(name, usual | {field: option})
 
 
 def with_one_extreme(described: Any, usual: dict[Any, object]) -> Iterator[dict[str, object]]:
@@ -183,19 +155,20 @@ def shaped(field: FieldDescriptor, value: object) -> object:
     return [value] if field.is_repeated else value
 
 
-def answer(handler: Any, body: bytes, name: str) -> tuple[grpc.StatusCode, str]:
+def answer(name: str, body: bytes) -> tuple[grpc.StatusCode, str]:
+    service, method = METHODS[name]
     try:
-        request = handler.request_deserializer(body)
+        request = message_factory.GetMessageClass(method.input_type).FromString(body)
     except DecodeError:  # see the next test
         return grpc.StatusCode.INVALID_ARGUMENT, ""
     try:
-        handler.response_serializer(handler.unary_unary(request, Context(caller_metadata())))
+        getattr(SERVICERS[service], method.name)(request, context=None).SerializeToString()
     except Exception as error:
         return to_status(error, name)[:2]
     return grpc.StatusCode.OK, ""
 
 
-@pytest.mark.parametrize("service", GRPC_SERVICE_NAMES)
+@pytest.mark.parametrize("service", PUBLIC_SERVICES)
 @pytest.mark.parametrize("body", [b"\xff", b"\x0a\x7f", b"\x0a\x01\xff"], ids=repr)
 def test_bytes_that_are_not_a_message_are_an_invalid_argument(
     transactional_db: None, service: str, body: bytes

@@ -2,16 +2,13 @@
 
 from itertools import batched
 
-import grpc
 import pytest
 
 from accounts import services
 from accounts.models import User as UserRow
 from common.errors import Malformed
 from grpc_services.clients import accounts, tweet_counts
-from grpc_services.clients.calls import call
 from grpc_services.clients.tweet_counts import TweetIncrement
-from grpc_services.generated import user_service_pb2 as pb
 
 SERVICES = (accounts.SERVICE,)
 
@@ -34,12 +31,6 @@ def test_increment_tweets_counts_once_per_key(alice: UserRow, size: int) -> None
         )
     alice.refresh_from_db()
     assert alice.num_tweets == 5
-
-
-def test_increment_tweets_by_zero_counts_one(alice: UserRow) -> None:
-    tweet_counts.increment_tweets([increment(alice.id, delta=0, key="1")])
-    alice.refresh_from_db()
-    assert alice.num_tweets == 1
 
 
 def test_a_deletion_may_be_counted_before_its_creation(alice: UserRow) -> None:
@@ -86,18 +77,6 @@ def test_increment_tweets_needs_valid_keys(alice: UserRow, key: str) -> None:
 def test_increment_tweets_refuses_huge_deltas(alice: UserRow, delta: int) -> None:
     with pytest.raises(Malformed):
         tweet_counts.increment_tweets([increment(alice.id, delta=delta, key="1")])
-
-
-def test_a_malformed_id_is_an_unknown_user(alice: UserRow) -> None:
-    request = pb.IncrementTweetsReq(user_id="tweet-3", delta=1, idempotency_key="1")
-    with pytest.raises(grpc.RpcError) as raised:
-        accounts.stub().IncrementTweets(request)
-    assert raised.value.code() is grpc.StatusCode.NOT_FOUND
-    known = pb.IncrementTweetsReq(user_id=str(alice.id), delta=1, idempotency_key="1")
-    batch = pb.IncrementTweetsBatchReq(increments=[request, known])
-    assert call(accounts.stub().IncrementTweetsBatch, batch, "accounts").unknown_user_ids == [
-        "tweet-3"
-    ]
 
 
 def test_any_number_of_increments_is_counted(alice: UserRow) -> None:

@@ -5,6 +5,7 @@ from dataclasses import replace
 import orjson
 import pytest
 from django.utils import timezone
+from msgspec import msgpack
 
 from accounts.auth import tokens
 from common.http.pagination import MAX_LIMIT
@@ -12,6 +13,7 @@ from common.ids import MAX_ID, new_id
 from common.limits.media import MAX_ALT_LENGTH, MAX_PER_TWEET
 from common.text.length import MAX_CHARACTERS, MAX_THREAD_POSTS
 from federation.services import batching
+from grpc_services.channels import MAX_MESSAGE_BYTES, MAX_RESPONSE_BYTES
 from grpc_services.clients import media, notifications, own_data, remote_tweets, tweets, versions
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.media import Attachment
@@ -20,7 +22,6 @@ from grpc_services.domain import full_texts, recipients
 from grpc_services.domain.constants import MAX_RECIPIENTS, MAX_REPORTED_TWEETS
 from grpc_services.own_data import MAX_PAGE_BYTES
 from grpc_services.people import acting
-from grpc_services.servers import MAX_MESSAGE_BYTES, MAX_RESPONSE_BYTES
 from operations import remote
 from tests.support.factories import TweetFactory
 from tests.support.features.drafts import save
@@ -112,6 +113,7 @@ def test_a_batch_of_messages_full_of_hashtags_fits(write):
 
     assert len(message.entities.hashtags) > 1600
     assert tweets.TWEET.to_proto(message).ByteSize() * tweets.TWEETS_PER_CALL < MAX_MESSAGE_BYTES
+    assert len(msgpack.encode(message)) * tweets.TWEETS_PER_CALL < MAX_MESSAGE_BYTES
 
 
 def test_a_thread_and_notifications_full_of_hashtags_and_quotes_fit(write, alice, sign_in):

@@ -6,6 +6,7 @@ from logging import WARNING
 import grpc
 import orjson
 import pytest
+from msgspec import msgpack
 from pytest_django.fixtures import Settings
 
 from accounts.auth import tokens
@@ -14,6 +15,7 @@ from common.errors import Unavailable
 from deploy.local.conditions import wait_until
 from grpc_services import channels
 from grpc_services.clients import accounts
+from grpc_services.clients.tweet_counts import TweetIncrement, apply_increments
 from grpc_services.generated import user_service_pb2 as pb
 from grpc_services.people import acting, caller_metadata
 from grpc_services.servers import Server
@@ -148,10 +150,10 @@ def test_a_caller_without_a_version_cannot_call_an_operation(
 
 
 def test_a_caller_without_a_version_cannot_call_an_internal_rpc(alice: User) -> None:
-    increment = pb.IncrementTweetsReq(user_id=str(alice.id), idempotency_key="one")
-    body = pb.IncrementTweetsBatchReq(increments=[increment]).SerializeToString()
+    increment = TweetIncrement(user_id=alice.id, delta=1, idempotency_key="one")
+    body = msgpack.encode({"increments": [increment]})
 
-    status = call_without_version("/user_service.User/IncrementTweetsBatch", body)
+    status = call_without_version(f"/{apply_increments.name}", body)
 
     assert status is grpc.StatusCode.UNIMPLEMENTED
     assert User.objects.get(id=alice.id).num_tweets == 0

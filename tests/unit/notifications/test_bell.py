@@ -2,8 +2,8 @@
 
 import pytest
 
-from accounts import servicer
 from accounts import services as accounts
+from accounts.rpcs import relations
 from notifications import audit
 from notifications.services import bells
 from tests.support.factories import UserFactory
@@ -99,7 +99,7 @@ def test_switching_changes_no_earlier_notification(alice, bob, carol, drain, not
 
 def test_slices_reach_every_follower_of_every_author(alice, carol, notified, monkeypatch):
     monkeypatch.setattr(bells, "MAX_BELLS", 2)
-    monkeypatch.setattr(servicer, "MAX_BELLS", 2)
+    monkeypatch.setattr(relations, "MAX_BELLS", 2)
     fans = UserFactory.create_batch(3)
     for fan in fans:
         switch_on(fan, alice)

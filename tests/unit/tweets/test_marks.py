@@ -138,8 +138,8 @@ def test_muting_a_reply_mutes_its_whole_thread(
 
     pairs = [Muted(id, bob.id) for id in (tweet.id, reply.id, inner.id, later.id, other.id)]
 
-    assert selectors.find_thread_mutes(pairs) == pairs[:-1]
-    assert selectors.find_thread_mutes([Muted(tweet.id, alice.id)]) == []
+    assert selectors.find_thread_mutes(pairs) == set(pairs[:-1])
+    assert selectors.find_thread_mutes([Muted(tweet.id, alice.id)]) == set()
     assert as_bob.get(f"/tweet/{tweet.id}").json()["tweet"]["muted"]
 
 

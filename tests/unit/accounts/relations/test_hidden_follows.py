@@ -52,8 +52,8 @@ def test_the_counts_and_the_rpcs_stay(people: list[Person]) -> None:
 
     profile = bob.client.get("/users/alice").json()["user"]
     assert (profile["num_followers"], profile["num_following"]) == (1, 1)
-    assert [one.follower_id for one in accounts.get_followers(user_id=alice.id).items] == [bob.id]
-    assert [one.follower_id for one in accounts.get_followers(user_id=carol.id).items] == [alice.id]
+    assert accounts.get_follower_ids(user_id=alice.id).items == [bob.id]
+    assert list(accounts.iter_following_ids(alice.id)) == [carol.id]
 
 
 def test_the_lists_of_others_show_a_hidden_follow_only_to_its_two_users(

@@ -9,15 +9,12 @@ from common.fediverse.ids import user_uri
 from common.limits import media as media_limits
 from federation.models import Download, SiteState
 from federation.services import jobs
-from grpc_services import credentials, same_version
-from grpc_services.channels import network_channel
 from grpc_services.clients import media, remote_images
-from grpc_services.generated.media_service_pb2 import UploadRemoteImageReq
-from grpc_services.generated.media_service_pb2_grpc import MediaStub
-from grpc_services.servers import Server
+from grpc_services.clients.remote_images import WantedImage, upload
 from media import files
 from media.models import Media
 from media.services import bans, encoding, evicting, pruning, remote_uploads
+from tests.support.channels import serving
 from tests.support.draining import drain
 from tests.support.features.federating import account_of, tweet_of
 from tests.support.features.link_previews import LinkedSite, card_of, image_route, redirect
@@ -116,20 +113,15 @@ def test_a_bad_file_stays_a_link(publish, image, body):
     assert (shown(note), Download.objects.count(), count_stored()) == ((["c"], ["a", "b"]), 0, 1)
 
 
-def test_the_largest_image_fits_into_a_call(transactional_db, dora):
+def test_the_largest_image_fits_into_a_call(transactional_db, dora, settings):
     image = photo().ljust(media_limits.MAX_IMAGE_BYTES)
-    request = UploadRemoteImageReq(owner_id=str(account_of(dora).id), key=1, image=image)
-    server = Server("media", address="127.0.0.1:0")
-    server.start()
-    try:
-        with network_channel("media", target=f"127.0.0.1:{server.port}") as channel:
-            response = MediaStub(channel).UploadRemoteImage(
-                request, metadata=credentials.metadata("media") + same_version.metadata()
-            )
-    finally:
-        server.stop()
+    url = f"https://far.example/{'a' * 1980}"
+    user_id = account_of(dora).id
 
-    assert response.state == "stored"
+    with serving("media", settings):
+        result = upload(WantedImage(1, url, may_be_animated=False), image, user_id=user_id)
+
+    assert result.state == "stored"
 
 
 def test_a_host_that_is_down_is_tried_again(fediverse, publish, image):

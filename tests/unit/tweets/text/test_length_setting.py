@@ -9,15 +9,15 @@ from pytest_django import Settings
 from rest_framework.test import APIClient
 
 from accounts.models import User
-from grpc_services.clients import tweets as tweets_client
+from grpc_services.channels import MAX_MESSAGE_BYTES
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.generated.tweet_service_pb2 import GetTweetsReq
-from grpc_services.servers import MAX_MESSAGE_BYTES
 from tests.support.commands import run
 from tests.support.factories import TweetFactory
 from tests.support.features.drafts import DRAFTS, body_of, make_due, posted, save, schedule
 from tests.support.fixture_types import Drain, SignIn
 from tests.unit.web.conftest import Visit
+from tweets.servicer import TweetServicer
 from tweets.services.scheduling import post_due_drafts
 
 TAGS = ["".join(letters) for letters in product(ascii_lowercase, repeat=2)][:500]
@@ -111,7 +111,7 @@ def test_a_tweet_of_500_hashtags_reaches_the_followers_of_the_first_100(
 def test_a_batch_of_tweets_full_of_hashtags_fits_a_grpc_message(as_alice: APIClient) -> None:
     tweet = as_alice.post("/tweet", {"content": "#ก " * 667}).json()["tweet"]
 
-    response = tweets_client.stub().GetTweets(GetTweetsReq(tweet_ids=[tweet["id"]]))
+    response = TweetServicer().GetTweets(GetTweetsReq(tweet_ids=[tweet["id"]]), None)
 
     assert 2000 < response.ByteSize() < MAX_MESSAGE_BYTES / MAX_IDS
 
