@@ -167,10 +167,17 @@ def test_emoji_are_completed_by_key_and_by_touch(open_browser: OpenBrowser) -> N
     text.press("Enter")
     text.press_sequentially(":tada")
     page.get_by_role("option", name="tada").tap()
-    text.press_sequentially(":piñata")
-    page.get_by_role("option", name="pinata").tap()
 
-    expect(text).to_have_value("At 10:10 :D 👍 🎉 🪅 ")
+    expect(text).to_have_value("At 10:10 :D 👍 🎉 ")
+
+
+def test_the_name_of_an_emoji_may_begin_with_an_accent(alice: Visitor) -> None:
+    text = open_composer(alice.page)
+
+    text.press_sequentially(":Åland")
+    alice.page.get_by_role("option", name="aland islands").click()
+
+    expect(text).to_have_value("🇦🇽 ")
 
 
 @pytest.mark.parametrize(("width", "has_scripts"), [(390, True), (390, False), (1280, True)])

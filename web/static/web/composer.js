@@ -189,7 +189,7 @@ function startTypingAids(form) {
   let lastInput, moduleLoad;
   textarea.addEventListener("input", (event) => {
     lastInput = event;
-    if (/[@#＠＃]|[:：][\w+-]/.test(textarea.value)) moduleLoad ||= import("./complete.js").then(({ startCompleting }) => startCompleting(textarea, lastInput), () => {});
+    if (/[@#＠＃]|[:：][\p{L}\d+-]/u.test(textarea.value)) moduleLoad ||= import("./complete.js").then(({ startCompleting }) => startCompleting(textarea, lastInput), () => {});
   });
   form.addEventListener("input", update);
   update();
