@@ -21,7 +21,8 @@ def search_emoji(prefix: str, *, limit: int) -> dict[str, str]:
     """Maps emoji to their names, for names with a word that begins with `prefix`.
 
     The names are those of the page's language, and the English ones. Case and accents are ignored.
-    An exact match comes first, then the matches of the first word, and skin tones come last.
+    An exact match comes first. Then a whole word beats the start of one, and the first word beats
+    a later one. Skin tones come last.
     """
     if not (key := _normalize(prefix)).strip("_"):
         return {}
@@ -31,6 +32,7 @@ def search_emoji(prefix: str, *, limit: int) -> dict[str, str]:
         key=lambda name: (
             bool(_SKIN_TONE_PATTERN.search(name.emoji)),
             name.key != key,
+            f"{key}_" not in f"{name.key}_",
             not name.key.startswith(key),
         )
     )

@@ -2,7 +2,7 @@
 
 The hash is in the name of the top folder, as in `web.3f2a9c1b7d4e/app.js`, and covers all files in
 that folder. Imports and source maps are relative, so no URL is rewritten, and a page loads only
-modules of one version. Django's manifest hashes each file, which fails for circular imports.
+modules of one version. Django's manifest would have to rewrite every import.
 
 A style sheet is served as one file with the sheets that it imports, even without `collectstatic`.
 """
