@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 from typing import Any, cast
 
-from django.core.exceptions import SuspiciousOperation
+from django.core.exceptions import BadRequest, SuspiciousOperation
 from django.core.handlers.wsgi import WSGIHandler, WSGIRequest
 from django.http import HttpRequest
 from django.urls import ResolverMatch, get_resolver
@@ -23,7 +23,7 @@ def _read_headers(environ: dict[str, Any]) -> WSGIRequest:
     request_bodies.expect_unknown_length(environ)
     try:
         return WSGIRequest(environ)
-    except LookupError, ValueError, SuspiciousOperation:
+    except BadRequest, LookupError, ValueError, SuspiciousOperation:
         environ["CONTENT_TYPE"] = ""
         return WSGIRequest(environ)
 

@@ -165,6 +165,7 @@ def test_a_cursor_counts_more_than_an_offset(sign_in, alice, path, items, drain)
         "text/plain; charset=undefined",
         "text/plain; charset=punycode",
         "text/plain; charset*=utf-8''%00",
+        "application/json; a*=bogus'x'%ff",
     ],
 )
 def test_an_odd_content_type_does_not_fail_the_request(content_type):
