@@ -1,6 +1,7 @@
 """The calls that maintain each user's number of tweets."""
 
 from collections.abc import Collection
+from dataclasses import replace
 
 from accounts import selectors, services
 from accounts.models import MAX_KEY_LENGTH
@@ -25,7 +26,9 @@ def apply_increments(increments: Collection[TweetIncrement]) -> set[int]:
             raise Malformed(f"idempotency_key: must be 1 to {MAX_KEY_LENGTH} printable characters")
         if abs(increment.delta) > MAX_DELTA:
             raise Malformed(f"delta: must be between -{MAX_DELTA} and {MAX_DELTA}")
-    return services.increment_tweets(increments)
+    return services.increment_tweets(
+        replace(increment, delta=increment.delta or 1) for increment in increments
+    )
 
 
 @tweet_counts.list_stored.implement

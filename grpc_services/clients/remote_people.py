@@ -1,4 +1,4 @@
-"""The idempotent calls by which federation acts for people on other servers.
+"""The calls by which federation acts for people on other servers.
 
 Each of them refuses a local user.
 """

@@ -17,7 +17,7 @@ class TweetIncrement:
     """A change of a user's number of tweets. It is applied once per idempotency key."""
 
     user_id: int
-    delta: int
+    delta: int  # 0 means 1, as in the public method
     idempotency_key: str
     tweeted_on: date | None = None  # the day of a new tweet, in UTC
 

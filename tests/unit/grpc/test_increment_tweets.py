@@ -33,6 +33,12 @@ def test_increment_tweets_counts_once_per_key(alice: UserRow, size: int) -> None
     assert alice.num_tweets == 5
 
 
+def test_increment_tweets_by_zero_counts_one(alice: UserRow) -> None:
+    tweet_counts.increment_tweets([increment(alice.id, delta=0, key="1")])
+    alice.refresh_from_db()
+    assert alice.num_tweets == 1
+
+
 def test_a_deletion_may_be_counted_before_its_creation(alice: UserRow) -> None:
     tweet_counts.increment_tweets([increment(alice.id, delta=-1, key="1")])
     user = accounts.find_user(user_id=alice.id)

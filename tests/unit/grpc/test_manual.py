@@ -58,5 +58,7 @@ def test_the_first_commands_list_the_methods_and_read_a_user_and_a_tweet(
 def test_only_a_token_from_the_right_key_reads_a_user(port: int, alice: User, settings) -> None:
     settings.GRPC_TOKEN_KEYS = [KEY]
 
-    assert '"username": "alice"' in run(TOKEN_COMMANDS, port, KEY).stdout
+    result = run(TOKEN_COMMANDS, port, KEY)
+
+    assert ('"username": "alice"' in result.stdout, result.stderr) == (True, "")
     assert "the service token is missing or invalid" in run(TOKEN_COMMANDS, port, "x" * 32).stderr
