@@ -8,10 +8,9 @@ from pathlib import Path
 def main() -> None:
     # In an installed copy, the folder with the project's packages is not on Python's path.
     sys.path.insert(0, str(Path(__file__).parent))
-    from twitter_project import gc_tuning, optional_imports
+    from twitter_project import gc_tuning
 
     gc_tuning.defer_collection()
-    optional_imports.import_redis()
     from twitter_project.command_line import run
 
     run(sys.argv)

@@ -1,7 +1,6 @@
 """The HTTP application, and the background threads of embedded backends."""
 
 import gc
-import logging
 import os
 
 import django
@@ -38,9 +37,6 @@ request_started.disconnect(close_old_connections)
 request_started.disconnect(reset_queries)
 request_finished.disconnect(close_caches)
 request_finished.disconnect(reset_urlconf)
-
-# Skip collecting thread and process details, which our log formats do not use.
-logging.logThreads = logging.logProcesses = logging.logMultiprocessing = False
 
 _ = get_resolver().url_patterns  # imports the views, so that the first request need not
 if "search" in settings.SERVICES:

@@ -1,21 +1,14 @@
 """All metrics, except those that `messaging.backlog` measures at each scrape.
 
-`common.observability.monitor` serves them on the process's monitoring port. Without that port,
-nothing is counted and prometheus_client is not imported.
+`common.observability.monitor` serves them on the process's monitoring port.
 """
 
 from functools import lru_cache
-from typing import TYPE_CHECKING
 
-from django.conf import settings
+from prometheus_client import Counter, Gauge, Histogram, disable_created_metrics
 
-if TYPE_CHECKING or settings.MONITOR_LISTEN:
-    from prometheus_client import Counter, Gauge, Histogram, disable_created_metrics
-
-    # By default each metric has a second series, with its creation time
-    disable_created_metrics()  # type: ignore[no-untyped-call]
-else:
-    from common.observability.no_metrics import Counter, Gauge, Histogram
+# By default each metric has a second series, with its creation time.
+disable_created_metrics()  # type: ignore[no-untyped-call]
 
 _LATENCY_BUCKETS = (
     0.0005,

@@ -17,12 +17,12 @@ import sys
 import twitter_project.wsgi
 from django.test import Client
 assert Client().get("/docs", HTTP_HOST="localhost").status_code == 200
-ours = ("prometheus_client", "common.observability.otel", "opentelemetry.exporter")
+ours = ("common.observability.otel", "opentelemetry.exporter")
 print([name for name in ours if name in sys.modules])
 """
 
 
-def test_metrics_and_tracing_are_not_imported_while_off(tmp_path: Path) -> None:
+def test_tracing_is_not_imported_while_off(tmp_path: Path) -> None:
     """Checks our own imports only: redis-py imports OpenTelemetry's API itself."""
     answer = run("-c", _PRINT_LOADED, environment={"DATA_DIR": str(tmp_path), "MONITOR_LISTEN": ""})
 

@@ -15,9 +15,8 @@ from tests.support.servers.serving import EMBEDDED_BACKENDS_ENV, start
 STARTS = 4
 AT_ONCE = 2
 UNUSED_MODULES = {
-    *("aiohttp", "boto3", "elasticsearch", "granian", "pika", "prometheus_client"),
+    *("aiohttp", "boto3", "elasticsearch", "granian", "pika"),
     *("av", "PIL"),  # only the decoders' processes need them
-    *("opentelemetry", "pygments", "requests"),  # optional for Redis's client and DRF
     "snowballstemmer.serbian_stemmer",
 }
 

@@ -21,7 +21,6 @@ from common.database.version_check import check_databases, require_migrations
 from common.errors import OUTAGES
 from common.observability import monitor
 from common.site.members_only import check_mark_at_start
-from twitter_project import optional_imports
 from upkeep import data_lock, embedded_database, lost_data
 from upkeep.program import PROGRAM
 
@@ -72,7 +71,6 @@ class Command(BaseCommand):
         )
 
     def execute(self, *args: Any, **options: Any) -> str | None:
-        optional_imports.import_rest_framework()
         if self._is_single_process():
             return super().execute(*args, **options)
         with monitor.share_metrics():  # before the system checks import everything
