@@ -19,10 +19,6 @@ from twitter_project.server.request_telemetry import observe
 from twitter_project.server.routes import Handler
 from twitter_project.views import HealthView, ReadyView
 
-# A process caches at most this many allowed Host headers. The limit is needed because a wildcard in
-# ALLOWED_HOSTS matches any number of hosts.
-_MAX_HOSTS = 1000
-
 
 class EveryRequest:
     """Applies security headers, probes, telemetry, CORS, HTTPS, limits and the host check.
@@ -43,7 +39,6 @@ class EveryRequest:
         self._respond_checked = cast(
             Handler, convert_exception_to_response(self._check_and_respond)
         )
-        self._allowed_hosts: set[str] = set()
 
     def __call__(self, request: HttpRequest) -> HttpResponseBase:
         response = self._probe(request) or observe(request, self._respond)
@@ -70,18 +65,10 @@ class EveryRequest:
 
     def _check_and_respond(self, request: HttpRequest) -> HttpResponseBase:
         """Checks the host, calls the view and sets Content-Length."""
-        self._check_host(request)
+        request.get_host()  # raises `DisallowedHost` for an unknown host
         response = self._get_response(request)
         if isinstance(response, HttpResponse) and "Content-Length" not in response.headers:
             response.headers["Content-Length"] = str(len(response.content))
         elif isinstance(response, FileResponse):
             return limit_download_threads(response)
         return response
-
-    def _check_host(self, request: HttpRequest) -> None:
-        """Raises `DisallowedHost` for an unknown host. Caches allowed hosts to skip the parsing."""
-        host = request.META.get("HTTP_HOST")
-        if host not in self._allowed_hosts:
-            request.get_host()
-            if host is not None and len(self._allowed_hosts) < _MAX_HOSTS:
-                self._allowed_hosts.add(host)
