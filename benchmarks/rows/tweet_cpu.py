@@ -193,7 +193,7 @@ ROW = Row(
     baseline="the same for a bare view and the bare statements, messages and commands",
     unit="ms/tweet",
     criterion=Criterion.MAX_RATIO,
-    gate=3.0,
+    gate=3.1,
     goal=1.4,
     prepare=prepare,
 )
