@@ -218,7 +218,7 @@ def test_every_form_names_its_version() -> None:
         template.name
         for template in TEMPLATES
         for form in form_pattern.findall(template.read_text())
-        if "page_fields" not in form and 'action="/logout"' not in form
+        if "page_fields" not in form and "'logout'|url" not in form
     ]
 
     # The first form goes to an app. The others repeat the fields of a submitted form.
