@@ -160,7 +160,7 @@ def test_emoji_are_completed_by_key_and_by_touch(open_browser: OpenBrowser) -> N
     text = open_composer(page)
 
     text.press_sequentially("At 10:10 :D :thumbs")
-    expect(page.get_by_role("option", name="thumbsup", exact=True)).to_be_visible()
+    expect(page.get_by_role("option", name="thumbs up", exact=True)).to_be_visible()
     assert visitor.problems == []
     assert violations(page, ["wcag2a"]) == []
     visitor.problems.clear()  # the examination adds styles, which the page forbids
