@@ -7,6 +7,7 @@ import psycopg2
 import pytest
 from django.db import connections
 
+from common.database import version_check
 from common.postgresql import base
 from deploy.local.conditions import wait_until
 from tests.support.channels import CLOSED_PORT
@@ -48,6 +49,8 @@ def deposed(port: int) -> Iterator[None]:
 @pytest.fixture(autouse=True)
 def new_process(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(base, "_primaries", dict(base._primaries))
+    # These servers have no tables. Another test module may have imported `wsgi`, which sets this.
+    monkeypatch.setattr(version_check, "_requires_migrations", False)
 
 
 def connect(*ports: int) -> closing[base.DatabaseWrapper]:
