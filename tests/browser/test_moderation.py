@@ -163,6 +163,6 @@ def test_a_report_leads_to_a_suspension_whose_appeal_is_granted(
     admin.get_by_label("A sentence for @dave").fill("Walking is fine.")
     press(admin, "Grant the appeal")
     dave.log_in("dave").page.goto("/notifications")
-    page.get_by_role("link", name="Moderators made a decision").first.click()
+    page.get_by_role("link", name="Moderators granted your appeal").first.click()
     expect(page.get_by_text("Undone: Your account was suspended")).to_be_visible()
     expect(page.get_by_text("Walking is fine.")).to_be_visible()
