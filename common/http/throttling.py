@@ -46,6 +46,8 @@ _MAX_OWNERS = 10_000
 
 # A /48 network may send this many times as many requests as a single address.
 _ADDRESSES_IN_NETWORK = 10
+# An address may load this many times as many files as it may send other requests.
+_FILES_PER_REQUEST = 10
 
 _READ_METHODS = frozenset({"GET", "HEAD", "OPTIONS"})
 
@@ -192,8 +194,19 @@ def too_many_requests(seconds: int) -> TooMany:
 def count_ip_address(scope: str, ip_address: str) -> Verdict | None:
     """Counts a request by its IP address and /48 network. Returns None if there is no limit."""
     rate = rate_of(scope)
+    return None if rate is None else _count_with_network(scope, ip_address, rate)
+
+
+def count_file(ip_address: str) -> Verdict | None:
+    """Counts a request for a static or uploaded file, in a larger bucket beside `address`."""
+    rate = rate_of("address")
     if rate is None:
         return None
+    file_rate = Rate(rate.tokens * _FILES_PER_REQUEST, rate.seconds)
+    return _count_with_network("file", ip_address, file_rate)
+
+
+def _count_with_network(scope: str, ip_address: str, rate: Rate) -> Verdict:
     verdict = local_tokens.spend(scope, ip_address, rate)
     network = surrounding_network(ip_address)
     if network is None or verdict.wait:

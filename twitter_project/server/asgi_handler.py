@@ -4,7 +4,9 @@ from typing import Any
 
 from live.consumers import LiveConsumer
 from live.gateway_protocols import GatewayConsumer
-from twitter_project.server.threaded_wsgi import Receive, Scope, Send, ThreadedWSGI, encode_headers
+from twitter_project.server.interfaces import Receive, Scope, Send
+from twitter_project.server.sending import encode_headers
+from twitter_project.server.threaded_wsgi import ThreadedWSGI
 
 
 class Handler:

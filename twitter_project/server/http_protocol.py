@@ -14,7 +14,8 @@ from uvicorn.protocols.http.httptools_impl import (
     RequestResponseCycle,
 )
 
-from twitter_project.server.threaded_wsgi import SEND_WHOLE, Headers
+from twitter_project.server.interfaces import Headers
+from twitter_project.server.threaded_wsgi import SEND_WHOLE
 
 # A connection may be idle for this long, and a request's headers may take as long again.
 IDLE_TIMEOUT_SECONDS = 30.0

@@ -3,15 +3,18 @@
 from django.conf import settings
 from django.http import HttpRequest, HttpResponseBase, JsonResponse
 
+from common import file_urls
 from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
-from common.http.throttling import Verdict, client_address, count_ip_address
+from common.http.throttling import Verdict, client_address, count_file, count_ip_address
 from twitter_project.server import errors, request_bodies
 from twitter_project.server.routes import Handler
+
+_FILE_PREFIXES = (settings.STATIC_URL, f"/{file_urls.ROUTE}")
 
 
 def apply_limits(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
     """Checks the rate and size limits, cheapest first, and adds the `RateLimit-*` headers."""
-    verdict = count_ip_address("address", client_address(request))
+    verdict = _count(request)
     if verdict and verdict.wait:
         response: HttpResponseBase = _too_many(verdict)
     else:
@@ -20,6 +23,13 @@ def apply_limits(request: HttpRequest, get_response: Handler) -> HttpResponseBas
         for name, value in verdict.headers().items():
             response.headers[name] = value
     return response
+
+
+def _count(request: HttpRequest) -> Verdict | None:
+    """Counts files apart from other requests, because one page loads dozens of them."""
+    if request.method == "GET" and request.path_info.startswith(_FILE_PREFIXES):
+        return count_file(client_address(request))
+    return count_ip_address("address", client_address(request))
 
 
 def _read_and_respond(request: HttpRequest, get_response: Handler) -> HttpResponseBase:

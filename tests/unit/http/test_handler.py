@@ -12,7 +12,7 @@ from pytest_django import Settings
 
 from common.http.throttling import client_address
 from twitter_project.server import wsgi_handler
-from twitter_project.server.threaded_wsgi import make_environ
+from twitter_project.server.wsgi_environ import make_environ
 from twitter_project.wsgi import application
 
 

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from twitter_project.server import threaded_wsgi
+from twitter_project.server import receiving, threaded_wsgi
 
 PART = {"type": "http.request", "body": b"text=half", "more_body": True}
 END = {"type": "http.request", "body": b" and half"}
@@ -40,7 +40,7 @@ def test_the_body_of_a_client_that_left_cannot_be_read() -> None:
 
 
 def test_the_wait_for_a_body_ends(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(threaded_wsgi, "STALLED_SECONDS", 0)
+    monkeypatch.setattr(receiving, "STALLED_SECONDS", 0)
 
     with pytest.raises(OSError, match="incomplete"):
         read_chunks(PART)

@@ -99,6 +99,17 @@ def test_all_requests_of_an_address_are_counted_together(
     assert client.get("/hello", REMOTE_ADDR="10.0.0.7").status_code == 200
 
 
+@pytest.mark.parametrize(
+    ("path", "status"), [("/static/web/icon.svg", 200), ("/media/files/1-a.jpg", 404)]
+)
+def test_files_have_a_larger_limit_of_their_own(
+    api: APIClient, db: None, rates: Rates, path: str, status: int
+) -> None:
+    rates(address="2/hour")
+    assert [api.get(path).status_code for _ in range(21)] == [status] * 20 + [429]
+    assert [api.get("/nowhere").status_code for _ in range(3)] == [404, 404, 429]
+
+
 @pytest.mark.parametrize("scope", ["address", "read"])
 def test_all_requests_of_an_ipv6_network_are_counted_together(
     api: APIClient, db: None, rates: Rates, scope: str
