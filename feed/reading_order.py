@@ -15,6 +15,7 @@ _LAST_POSTS = 2
 class Conversation(NamedTuple):
     tweets: Sequence[HydratedTweet]  # in reading order
     gaps_after: Sequence[int] = ()  # the tweets after which posts of their thread are left out
+    more_replies_to: int | None = None  # the tweet whose thread has the replies that are left out
 
 
 def arrange(tweets: Mapping[int, HydratedTweet]) -> list[Conversation]:
@@ -37,6 +38,14 @@ def arrange(tweets: Mapping[int, HydratedTweet]) -> list[Conversation]:
         conversations,
         key=lambda conversation: -max([tweet.entry_id for tweet in conversation.tweets]),
     )
+
+
+def join(branches: Sequence[Conversation], root_id: int | None) -> Conversation:
+    """Joins the branches of a crowded conversation. `root_id` is None if its root is hidden."""
+    branches = sorted(branches, key=lambda branch: branch.tweets[0].tweet_id)
+    tweets = [tweet for branch in branches for tweet in branch.tweets]
+    gaps_after = [id for branch in branches for id in branch.gaps_after]
+    return Conversation(tweets, gaps_after, root_id or tweets[0].tweet_id)
 
 
 def _in_order(root: HydratedTweet, replies: _Replies) -> list[HydratedTweet]:

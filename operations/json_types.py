@@ -256,6 +256,7 @@ class Tweet(TweetContent):
 class FeedConversation(TypedDict):
     tweet_ids: list[str]
     gaps_after: list[str]
+    more_replies_to: str | None
 
 
 class Chat(TypedDict):

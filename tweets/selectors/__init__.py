@@ -21,6 +21,7 @@ from tweets.selectors.readable import get_readable, get_readable_tweet, reveal_b
 from tweets.selectors.reading import (
     find_marked,
     find_marks,
+    find_root_ids,
     find_tweet,
     get_tweet,
     get_tweets,

@@ -110,6 +110,11 @@ def find_marks(pairs: Collection[MarkKey]) -> dict[MarkKey, Marks]:
     }
 
 
+def find_root_ids(tweet_ids: Collection[int]) -> dict[int, int]:
+    rows = fetch("tweets", _ROOTS_SQL, ids=list(tweet_ids))
+    return {id: root_id for id, root_id in rows if root_id}
+
+
 class _Row(NamedTuple):
     tweet: TweetRecord
     repost_of_id: int | None  # set in a repost, whose user is the reposter
@@ -190,6 +195,7 @@ _BY_IDS_SQL = _SELECT_SQL + f"id {IN_IDS}"
 _AFTER_ID_SQL = (
     _SELECT_SQL + "repost_of_id IS NULL AND id > %(after_id)s ORDER BY id LIMIT %(limit)s"
 )
+_ROOTS_SQL = f"SELECT id, COALESCE(root_id, parent_id) FROM tweets_tweet WHERE id {IN_IDS}"  # noqa: S608 no user input
 _NO_VIEWER = 0
 
 

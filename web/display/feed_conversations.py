@@ -1,13 +1,13 @@
 """The HTML of the home feed, in which the tweets of a conversation are grouped."""
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from functools import partial
 
 from django.utils.translation import gettext as _
 from markupsafe import Markup, escape
 
 from common.languages import current_language
-from operations.json_types import Tweet
+from operations.json_types import FeedConversation, Tweet
 from operations.responses import FeedPage
 from web.display.cards import find_parent_authors, render_card
 from web.display.linked_tweets import add_linked_tweets
@@ -23,21 +23,15 @@ def render_conversations(feed: FeedPage, *, viewer_id: int | None) -> Markup:
     card = partial(render_card, viewer_id=viewer_id, language=current_language())
     label = escape(_("Conversation"))
     blocks = [
-        _render_conversation(
-            [tweets[id] for id in conversation["tweet_ids"]],
-            conversation["gaps_after"],
-            names,
-            card,
-            label,
-        )
+        _render_conversation(conversation, tweets, names, card, label)
         for conversation in feed["conversations"]
     ]
     return Markup("".join(blocks))  # noqa: S704 the cards are already escaped
 
 
 def _render_conversation(
-    tweets: Sequence[Tweet],
-    gaps_after: Collection[str],
+    conversation: FeedConversation,
+    tweets_by_id: Mapping[str, Tweet],
     names: Mapping[str, str],
     card: Callable[..., Markup],
     label: Markup,
@@ -46,6 +40,8 @@ def _render_conversation(
 
     If a chain begins with a reply, that reply shows the username of its parent's author.
     """
+    tweets = [tweets_by_id[id] for id in conversation["tweet_ids"]]
+    gaps_after = conversation["gaps_after"]
     chains: list[list[str]] = []
     previous_id = ""
     for tweet in tweets:
@@ -57,7 +53,9 @@ def _render_conversation(
         previous_id = tweet["id"]
         if previous_id in gaps_after:
             chains[-1].append(_THREAD_LINK.format(previous_id, _("Show this thread")))
-    if len(tweets) == 1:
+    if root_id := conversation["more_replies_to"]:
+        chains.append([_THREAD_LINK.format(root_id, _("Show more replies"))])
+    elif len(tweets) == 1:
         return chains[0][0]
     joined = "".join(f"<div>{''.join(chain)}</div>" for chain in chains)
     return f'<div class="story" role="group" aria-label="{label}">{joined}</div>'

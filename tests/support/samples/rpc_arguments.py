@@ -139,6 +139,7 @@ class Subjects:
             "tag_follows.find_among": {"tags": ["snow"]},
             "tag_follows.find_followed_tags": {"tags": ["snow"]},
             "tag_follows.get_tag_follower_ids": {"tags": ["snow"]},
+            "tweets.find_root_ids": {"tweet_ids": [self.tweet_id]},
             "tweets.find_marks": {"pairs": [MarkKey(self.tweet_id, self.user_id)]},
             "tweets.find_thread_mutes": {"pairs": [ThreadMute(self.tweet_id, self.user_id)]},
             "tweets.list_entries": {"tags": [FollowedTag(tag="snow", after_id=0)]},

@@ -126,6 +126,7 @@ tweets.Calls/remote_tweets.save_tweets               401     none     none     n
 tweets.Calls/remote_tweets.set_pins                  401     denied   denied   404        denied
 tweets.Calls/sharing.list_collection                 401     found    none     none       none
 tweets.Calls/tweets.find_marks                       401     found    none     none       none
+tweets.Calls/tweets.find_root_ids                    401     none     none     none       none
 tweets.Calls/tweets.find_thread_mutes                401     none     none     none       none
 tweets.Calls/tweets.find_undone                      401     none     found    found      found
 tweets.Calls/tweets.get_bookmarked_ids               401     none     none     none       none

@@ -48,7 +48,8 @@ export function onTweet(tweet, to) {
   if (tweet.reposted_by?.username === visitor || !isForPage) return;
   const isRepeat = tweet.repeats && !tweet.parent_id; // Home may have left a reply out
   if ((tweet.side_talk || isRepeat) && topic() === "home") return;
-  const add = () => newItems.add("tweet", tweet.entry_id || tweet.id, tweet.id);
+  const groupId = topic() === "home" && !tweet.entry_id && tweet.parent_id; // Home shows only a few replies to a post
+  const add = () => newItems.add("tweet", tweet.entry_id || tweet.id, groupId || tweet.id);
   if (tweet.author?.username !== visitor) add();
   else setTimeout(add, OWN_TWEET_DELAY_MS);
 }
