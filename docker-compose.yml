@@ -89,6 +89,7 @@ x-app: &app
     FILL_RATE:
     TWEET_RATE:
     LOGIN_RATE:
+    ENTRY_RATE:
     REGISTER_RATE:
     APP_RATE:
     APPLICATION_RATE:
@@ -99,7 +100,9 @@ x-app: &app
     GUESS_RATE:
     GUESS_ACCOUNT_RATE:
     GUESS_SIGNED_IN_RATE:
+    GUESS_PASSWORD_RATE:
     GUESS_ADDRESS_RATE:
+    GUESS_SPARE_RATE:
   depends_on: &servers
     postgres: { condition: service_healthy }
     redis: { condition: service_healthy }

@@ -85,7 +85,11 @@ class SignInForm(AdminAuthenticationForm):
         self.cleaned_data["username"] = with_ascii_domain(self.cleaned_data["username"])
         account = f"admin {self.cleaned_data['username']}"
         try:
-            with attempts.limit_attempts(account=account, ip_address=client_address(self.request)):
+            with attempts.limit_attempts(
+                account=account,
+                ip_address=client_address(self.request),
+                password=self.cleaned_data["password"],
+            ):
                 self._check()
         except TooMany as error:
             raise too_many_error(error) from None

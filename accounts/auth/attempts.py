@@ -9,11 +9,17 @@ only failures drain them. The buckets are keyed:
 - by account, for signed-in requests from addresses without a recent log-in: an attacker with a
   stolen access token is slowed at every address, anonymous clients cannot drain this bucket, and
   the owner can still change the password from the usual address;
-- by IP address, over all accounts: this slows an attacker who tries one password on many accounts.
-  An IPv6 /48 network also has a bucket, because it contains 65,536 /64 networks, each of which is
-  treated as one address.
+- by password and IP address: this slows an attacker who tries one password on many accounts. The
+  typos of a school's members differ from each other, so they do not add up here;
+- by IP address, over all accounts without a recent log-in from it: this slows an attacker who has a
+  list of names and passwords, and cannot lock out those who usually log in there.
 
-An account that doesn't exist is rate-limited like any other.
+An IPv6 /48 network also has the last two buckets, because it contains 65,536 /64 networks, each of
+which is treated as one address.
+
+One pupil can drain the bucket of a school's address. So on a site that not everybody can join, each
+account has a few *spare* attempts at an address from which any member has logged in. Otherwise, an
+account that doesn't exist is rate-limited like any other.
 
 A code that is checked without a password skips the account-wide buckets, or a thief of the password
 could block the owner's recovery codes. These are too long to guess, and the codes of an
@@ -26,17 +32,29 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import timedelta
 
+from django.conf import settings
 from django.core.cache import cache
 from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from common.errors import Forbidden, TooMany, Unauthenticated
-from common.http.throttling import network_rate, rate_of, surrounding_network
+from common.http.throttling import (
+    count_owner,
+    network_rate,
+    rate_of,
+    surrounding_network,
+    too_many_requests,
+)
 from common.redis.buckets import Bucket, digest, give_back, take
 
 # How long an IP address counts as known to an account after a log-in from it.
 KNOWN_IP_RETENTION = timedelta(days=30)
+
+# A password's bucket is named by this many hex digits of its keyed hash. So many passwords share
+# each name that Redis holds nothing from which one could be recovered.
+_PASSWORD_DIGITS = 4
+_ANY_ACCOUNT = "ANY"  # the names of real accounts are in lower case
 
 _FAILURES = (Unauthenticated, Forbidden, ValidationError)
 
@@ -50,18 +68,34 @@ class Attempt:
 
 @contextmanager
 def limit_attempts(
-    *, account: str, ip_address: str, is_signed_in: bool = False, is_code: bool = False
+    *,
+    account: str,
+    ip_address: str,
+    password: str = "",
+    exists: bool = True,
+    is_signed_in: bool = False,
+    is_code: bool = False,
 ) -> Iterator[Attempt]:
     """Rate-limits one check of a password or code. Raises `TooMany` before the costly hash.
 
-    `account` is the name that the client sent, whether or not such an account exists.
+    `account` is the name that the client sent, whether or not such an account `exists`. `password`
+    is needed where a client can try it on other accounts, too.
     """
     account, attempt = account.strip().lower(), Attempt()
-    buckets = _buckets(account, ip_address, is_signed_in=is_signed_in, is_code=is_code)
+    # Right passwords cost a hash, too. The operations count their signed-in callers themselves.
+    verdict = None if is_signed_in else count_owner("login", f"{account} {ip_address}")
+    if verdict and verdict.wait:
+        raise too_many_requests(verdict.wait)
+
+    buckets = _buckets(account, ip_address, password, is_signed_in=is_signed_in, is_code=is_code)
     if not buckets:
         yield attempt  # no rate limit is configured
         return
     result = take(buckets)
+    other_buckets = [bucket for bucket in buckets if bucket.scope != "guess_address"]
+    if not result.tokens and exists and other_buckets != buckets and _has_spares(ip_address):
+        buckets = _make_buckets("guess_spare", f"{account} {ip_address}") + other_buckets
+        result = take(buckets)
     if not result.tokens:
         message = _describe_wait(math.ceil(result.wait / 60), is_code=is_code)
         raise TooMany(message, retry_after=math.ceil(result.wait))
@@ -79,7 +113,8 @@ def limit_attempts(
 
 def remember_ip_address(*, account: str, ip_address: str) -> None:
     """Records that the account has logged in from this IP address."""
-    cache.set(_known_key(account.lower(), ip_address), 1, KNOWN_IP_RETENTION.total_seconds())
+    for name in (account.lower(), _ANY_ACCOUNT):
+        cache.set(_known_key(name, ip_address), 1, KNOWN_IP_RETENTION.total_seconds())
 
 
 def _describe_wait(minutes: int, *, is_code: bool) -> str:
@@ -100,23 +135,44 @@ def _describe_wait(minutes: int, *, is_code: bool) -> str:
     ) % {"num": minutes}
 
 
-def _buckets(account: str, ip_address: str, *, is_signed_in: bool, is_code: bool) -> list[Bucket]:
+def _buckets(
+    account: str, ip_address: str, password: str, *, is_signed_in: bool, is_code: bool
+) -> list[Bucket]:
     """Returns the rate-limit buckets that apply to an attempt.
 
     The client's own buckets come first, so that a client that is already throttled cannot drain the
     account-wide bucket.
     """
-    per_address, network = rate_of("guess_address"), surrounding_network(ip_address)
-    limits = [
-        ("guess", f"{account} {ip_address}", rate_of("guess")),
-        ("guess_address", ip_address, per_address),
-    ]
-    if network and per_address:
-        limits.append(("guess_address", network, network_rate(per_address)))
-    if not (is_code or _is_known(account, ip_address)):
-        scope = "guess_signed_in" if is_signed_in else "guess_account"
-        limits.append((scope, account, rate_of(scope)))
-    return [Bucket(scope, owner, rate) for scope, owner, rate in limits if rate]
+    buckets = _make_buckets("guess", f"{account} {ip_address}")
+    if password:
+        name = digest(f"password {password}")[:_PASSWORD_DIGITS]
+        buckets += _make_address_buckets("guess_password", ip_address, suffix=f" {name}")
+    if _is_known(account, ip_address):
+        return buckets
+    buckets += _make_address_buckets("guess_address", ip_address)
+    if not is_code:
+        buckets += _make_buckets("guess_signed_in" if is_signed_in else "guess_account", account)
+    return buckets
+
+
+def _make_buckets(scope: str, owner: str) -> list[Bucket]:
+    """Returns the owner's bucket, or none if the scope has no limit."""
+    rate = rate_of(scope)
+    return [Bucket(scope, owner, rate)] if rate else []
+
+
+def _make_address_buckets(scope: str, ip_address: str, *, suffix: str = "") -> list[Bucket]:
+    buckets, network = _make_buckets(scope, ip_address + suffix), surrounding_network(ip_address)
+    if buckets and network:
+        buckets.append(Bucket(scope, network + suffix, network_rate(buckets[0].rate)))
+    return buckets
+
+
+def _has_spares(ip_address: str) -> bool:
+    """Where registration is open, an attacker could make any address known with a new account."""
+    if settings.REGISTRATION == "open" or rate_of("guess_spare") is None:
+        return False
+    return _is_known(_ANY_ACCOUNT, ip_address)
 
 
 def _is_known(account: str, ip_address: str) -> bool:

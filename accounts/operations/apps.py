@@ -77,7 +77,7 @@ def decide_app_request(caller: SignedIn, parameters: dict[str, str], allow: bool
     return Consent(parameters).decide(user if allow else None)._asdict()
 
 
-@operation("POST", internal=True, rate="login", body=serializers.TokenRequestBody)
+@operation("POST", internal=True, body=serializers.TokenRequestBody)
 def issue_app_token(caller: NoToken, parameters: dict[str, str], authorization: str) -> Json:
     """Returns the status and the body of the token endpoint's response, even for a refusal."""
     from accounts.auth.oauth_server import respond_with_token
@@ -105,7 +105,7 @@ def revoke_app_token(caller: NoToken, token: str) -> None:
     services.revoke_app_token(token)
 
 
-@operation("POST", internal=True, rate="register", body=serializers.RegisterByAppBody)
+@operation("POST", internal=True, body=serializers.RegisterByAppBody)
 def register_by_app(caller: NoToken, /, token: str, **fields: str) -> Json:
     """Registers an account with the app's own token. Responds as the token endpoint does."""
     from accounts.auth.oauth_server import issue_token

@@ -104,7 +104,6 @@ def confirm_email(caller: SignedIn, link: str) -> Json:
 @operation(
     "POST /users/email/release",
     tag="users",
-    rate="login",
     body=serializers.LinkBody,
     request_example=_LINK_EXAMPLE,
 )
@@ -123,7 +122,7 @@ def read_reclaim_link(caller: NoToken, link: str) -> Json:
     return {"username": reclaiming.get_reclaimable_user(link).username}
 
 
-@operation("POST", internal=True, rate="login", body=ReclaimBody)
+@operation("POST", internal=True, body=ReclaimBody)
 def reclaim_account(caller: NoToken, link: str, new_password: str) -> None:
     """Undoes a change of address or a first factor, by the link in the mail about it."""
     reclaiming.reclaim_account(link=link, new_password=new_password)

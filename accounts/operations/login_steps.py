@@ -7,7 +7,7 @@ from hydration.shapes import Json
 from operations.declaring import NoToken, operation
 
 
-@operation("POST", internal=True, rate="login", body=serializers.CredentialsBody)
+@operation("POST", internal=True, body=serializers.CredentialsBody)
 def begin_login(caller: NoToken, email: str, password: str) -> Json:
     secret = services.begin_login(email=email, password=password, ip_address=caller.address)
     return {"secret": secret}
@@ -26,7 +26,7 @@ def read_reset_link(caller: NoToken, link: str) -> Json:
     return _describe_factors(user) | {"username": user.username}
 
 
-@operation("POST", internal=True, rate="login", body=serializers.SecondStepBody)
+@operation("POST", internal=True, body=serializers.SecondStepBody)
 def finish_login(caller: NoToken, secret: str, code: str = "", passkey: str = "") -> Json:
     proof = services.Proof(code, passkey)
     result = services.finish_login(
@@ -40,7 +40,7 @@ def begin_passkey_check(caller: NoToken) -> Json:
     return services.begin_passkey_check()
 
 
-@operation("POST", internal=True, rate="login", body=serializers.PasskeyBody)
+@operation("POST", internal=True, body=serializers.PasskeyBody)
 def log_in_by_passkey(caller: NoToken, passkey: str) -> Json:
     return serialize_outcome(
         services.log_in_by_passkey(passkey=passkey, ip_address=caller.address, device=caller.device)

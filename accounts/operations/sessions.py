@@ -34,7 +34,6 @@ def _find_session(body: Json) -> str | None:
 @operation(
     "POST /users/register",
     tag="sessions",
-    rate="register",
     body=serializers.RegisterBody,
     response=serializers.SessionAnswer,
     returns=responses.SessionResponse,
@@ -74,7 +73,6 @@ def register(
 @operation(
     "POST /users/login",
     tag="sessions",
-    rate="login",
     body=serializers.LoginBody,
     response=serializers.SessionAnswer,
     returns=responses.SessionResponse,
@@ -102,7 +100,6 @@ def log_in(caller: NoToken, email: str, password: str, code: str = "") -> Json:
 @operation(
     "POST /users/login/suspended",
     tag="moderation",
-    rate="login",
     body=serializers.LoginBody,
     response=serializers.SuspensionAnswer,
     errors=[401],
@@ -208,7 +205,6 @@ def forgot_password(caller: NoToken, email: str) -> None:
 @operation(
     "POST /users/reset",
     tag="sessions",
-    rate="login",
     body=serializers.ResetBody,
     response=serializers.SessionAnswer,
     returns=responses.SessionResponse,

@@ -32,7 +32,6 @@ def read_sso_intent(caller: NoToken, secret: str) -> Json:
 @operation(
     "POST",
     internal=True,
-    rate="login",
     body=serializers.CallbackBody,
     extra_seconds=_PROVIDER_SECONDS,
 )
@@ -80,7 +79,6 @@ def read_new_identity(caller: NoToken, secret: str) -> Json:
 @operation(
     "POST",
     internal=True,
-    rate="register",
     body=serializers.RegisterIdentityBody,
     returns=responses.SessionResponse,
 )
@@ -98,7 +96,7 @@ def register_identity(
     return serialize_session(session) if session else {"awaits_approval": True}
 
 
-@operation("POST", internal=True, rate="login", body=serializers.LinkIdentityBody)
+@operation("POST", internal=True, body=serializers.LinkIdentityBody)
 def link_identity(caller: NoToken, secret: str, email: str, password: str) -> Json:
     outcome = services.link_by_password(
         secret=secret,
@@ -110,7 +108,7 @@ def link_identity(caller: NoToken, secret: str, email: str, password: str) -> Js
     return serialize_outcome(outcome)
 
 
-@operation("POST", internal=True, rate="login", body=serializers.LinkByMailBody)
+@operation("POST", internal=True, body=serializers.LinkByMailBody)
 def link_identity_by_mail(caller: NoToken, secret: str, link: str) -> Json:
     outcome = services.link_by_mail(
         secret=secret, link=link, ip_address=caller.address, device=caller.device

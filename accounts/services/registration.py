@@ -30,7 +30,7 @@ from accounts.services.mailing import check_mail_rate, queue_mail
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
 from common.errors import Conflict, Invalid, NotFound, TooMany
 from common.field_errors import name_field
-from common.http.throttling import count_ip_address
+from common.http.throttling import count_ip_address, too_many_requests
 from common.ids import created_at
 from common.languages import find_page_language
 from messaging import outbox
@@ -92,7 +92,16 @@ def create_account(
         check_invitation(invitation)
     permissions.register.check(registration=registration, is_invited=bool(invitation))
     check_domain(email)
-    _refuse_taken(email, username, claims)  # before the costly hash
+    # An invitation has its own limit, and a provider's member can register only once. A refusal
+    # always counts, because it reveals that an e-mail address has an account.
+    is_vouched_for = bool(invitation or (claims and claims.is_member))
+    try:
+        _refuse_taken(email, username, claims)  # before the costly hash
+    except Conflict:
+        _check_rate(ip_address)
+        raise
+    if not is_vouched_for:
+        _check_rate(ip_address)
     if password is not None:
         passwords.check_new(password, User(username=username), field="password")
     if registration == "approval" and not invitation:
@@ -107,8 +116,7 @@ def create_account(
 
     mail = None
     if not (claims and claims.verifies(email)):
-        # An invitation has its own limit, and its users often join from one network.
-        counted_ip_address = None if invitation else ip_address
+        counted_ip_address = None if is_vouched_for else ip_address
         with suppress(TooMany):  # register anyway; the user can request the confirmation mail later
             check_mail_rate(email=email, username=username, ip_address=counted_ip_address)
             mail = "registered"
@@ -170,6 +178,12 @@ def prune_applications() -> int:
         created_at__lt=timezone.now() - APPLICATION_LIFETIME
     )
     return prune(expired_applications, by="created_at")
+
+
+def _check_rate(ip_address: str) -> None:
+    verdict = count_ip_address("register", ip_address)
+    if verdict and verdict.wait:
+        raise too_many_requests(verdict.wait)
 
 
 def _hash(password: str | None) -> str:

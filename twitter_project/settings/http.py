@@ -67,27 +67,28 @@ RATES: dict[str, str | None] = {
         "search": "120/min",
         "write": "120/min",
         "tweet": "60/min",
-        "login": "120/min",
-        "register": "60/min",
-        "app": "60/hour",  # registrations of third-party apps, by IP address
+        "login": "120/min",  # checks of a password or a code; anonymous ones by account and address
         "lookup": "30/min",  # searches for people on other servers, by user
         "fill": "30/min",  # remote profiles and threads that the site completes, by user
-        # Links for forgotten passwords: by IP address, and by e-mail address.
-        "forgot": "20/hour",
+        # These limits apply by IP address. 500 members may share one, and all come within a minute.
+        # A long period gives them a large bucket, which refills slowly for an attacker.
+        "entry": "5000/min",  # the steps of logging in and registering
+        "register": "1000/hour",  # registrations that nobody has vouched for
+        "application": "600/day",  # sign-ups that need approval
+        "app": "1000/day",  # registrations of third-party apps
+        "forgot": "600/day",  # links for forgotten passwords
+        "confirm": "600/day",  # links that confirm an e-mail address
+        # The same links, by e-mail address. Confirmations are also counted by account.
         "forgot_account": "5/hour",
-        # Links that confirm an e-mail address: the first limit is by IP address, the second both by
-        # account and by e-mail address.
-        "confirm": "20/hour",
         "confirm_account": "5/hour",
-        "application": "10/hour",  # sign-ups that need approval, by IP address
-        # The next four rates limit wrong passwords, respectively: per account and IP address, per
-        # account from all unknown IP addresses, per account from its signed-in clients, and per IP
-        # address. A bucket starts full and allows twice its rate in its first hour, so an account
-        # is open to at most 100 guesses an hour.
-        "guess": "20/hour",
-        "guess_account": "20/hour",
-        "guess_signed_in": "10/hour",
-        "guess_address": "100/hour",
+        # These rates limit wrong passwords. A bucket starts full and allows twice its rate in its
+        # first hour, so the first three leave an account open to at most 100 guesses an hour.
+        "guess": "20/hour",  # by account and IP address
+        "guess_account": "20/hour",  # by account, from all unknown IP addresses
+        "guess_signed_in": "10/hour",  # by account, from its signed-in clients
+        "guess_password": "40/hour",  # by password and IP address
+        "guess_address": "1000/day",  # by IP address, for the accounts that it is unknown to
+        "guess_spare": "3/day",  # by account and IP address, after `guess_address` is used up
     }.items()
 }
 for _scope, _rate in RATES.items():

@@ -176,8 +176,10 @@ def matching_password(email: str, password: str, ip_address: str) -> Iterator[tu
         name = email.removeprefix("@")
         account_key = placeholder_email(name)
         users, applications = User.objects.named(name), Application.select_named(name)
-    with attempts.limit_attempts(account=account_key, ip_address=ip_address) as attempt:
-        user: User | None = users.first()
+    user: User | None = users.first()
+    with attempts.limit_attempts(
+        account=account_key, ip_address=ip_address, password=password, exists=user is not None
+    ) as attempt:
         application = applications.last()
         # Checking an unusable password always fails, but takes as long as checking a real password.
         dummy = User(password=application.password if application else UNUSABLE_PASSWORD_PREFIX)

@@ -215,7 +215,7 @@ def test_registrations_and_log_ins_are_limited_per_address(
     "body", [{}, [], "x", {"email": None}, {"email": ["a"]}, {"email": "\x00"}]
 )
 def test_a_malformed_log_in_counts_too(api: APIClient, db: None, rates: Rates, body: Any) -> None:
-    rates(login="3/hour")
+    rates(entry="3/hour")
     for _ in range(3):
         assert api.post("/users/login", body).status_code in (400, 422)
     assert api.post("/users/login", body).status_code == 429
