@@ -6,12 +6,14 @@ of the damage without reading the whole file, and `rebuild_search` replaces the 
 
 import fcntl
 import logging
+import os
 import sqlite3
 import threading
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import NamedTuple
+from weakref import WeakSet
 
 from django.conf import settings
 
@@ -40,6 +42,7 @@ class Database:
         self.path = Path(path)
         self._marker = Path(f"{path}-damaged")
         self._thread = threading.local()
+        _databases.add(self)
 
     def write(self) -> AbstractContextManager[sqlite3.Connection]:
         """Opens a transaction that waits for other writers at its start."""
@@ -130,3 +133,13 @@ class Database:
             return self.path.stat().st_ino
         except OSError:
             return None
+
+
+def _disconnect_all() -> None:
+    for database in tuple(_databases):
+        database._disconnect()
+
+
+_databases: WeakSet[Database] = WeakSet()
+# A forked worker would inherit an open connection without its locks, which can damage the file.
+os.register_at_fork(before=_disconnect_all)

@@ -10,11 +10,10 @@ from pathlib import Path
 from common import embedded_backends
 from common.http.pagination import Page, cut_page
 from common.times import from_ms
-from search.backends.sqlite import damage
+from search.backends.sqlite import damage, snapshots
 from search.backends.sqlite.database import Database
 from search.backends.sqlite.hits import Source, find_newest, rank, read_hits
 from search.backends.sqlite.rebuild import SqliteRebuild
-from search.backends.sqlite.snapshots import Snapshots
 from search.backends.sqlite.tables import (
     BATCH_SIZE,
     CURRENT_TABLES,
@@ -55,7 +54,6 @@ class SqliteIndex:
             self if is_restricted else SqliteIndex(restricted_path(path), is_restricted=True)
         )
         self._database = Database(path)
-        self._snapshots = Snapshots()
         self._may_be_outdated = True
 
     def prepare(self) -> None:
@@ -196,7 +194,7 @@ class SqliteIndex:
                     "DELETE FROM site",
                 ],
             )
-        self._snapshots.clear()
+        snapshots.clear()
         self._may_be_outdated = True
         if self.restricted is not self:
             self.restricted.clear()
@@ -216,10 +214,10 @@ class SqliteIndex:
         start = position.after[0] if position.after else position.offset
         with self._open_sources(query) as sources:
             if position.snapshot:
-                name, ranked = position.snapshot, self._snapshots.get(position.snapshot)
+                name, ranked = position.snapshot, snapshots.get(position.snapshot)
             else:
                 ranked = rank(sources, position)
-                name = self._snapshots.add(ranked)
+                name = snapshots.add(ranked)
             hits = read_hits(sources, ranked[start : start + limit])
         total = min(len(ranked) + len(position.seen), RESULT_WINDOW)
         if start + limit >= len(ranked):
