@@ -1,5 +1,7 @@
 """The site's name, logo and colour. Every page shows them, so each process caches them."""
 
+import mmap
+import os
 import time
 from collections.abc import Callable, Mapping
 from contextlib import suppress
@@ -31,6 +33,8 @@ DEFAULT_IMAGES = {
 }
 
 _CACHE_KEY = "site-profile"
+# The workers of one server share this memory. A change of the profile fills it with new bytes.
+_version = mmap.mmap(-1, 8)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -52,18 +56,21 @@ def get_cached(load: Callable[[], Mapping[str, Any]]) -> PublicProfile:
     During an outage it returns the last profile, or the defaults.
     """
     profile: PublicProfile
-    profile, loaded_at = caches["process"].get(_CACHE_KEY, (None, None))
-    if profile and time.monotonic() < loaded_at + CACHE_SECONDS:
-        return profile
-    if profile:
-        _store(profile)  # other threads keep using it, instead of waiting for a slow service too
+    version = _version[:]
+    profile, loaded_at, loaded_version = caches["process"].get(_CACHE_KEY, (None, None, None))
+    if profile and loaded_version == version:
+        if time.monotonic() < loaded_at + CACHE_SECONDS:
+            return profile
+        # Other threads keep using it, instead of waiting for a slow service too.
+        _store(profile, version)
     with suppress(ServiceError, *OUTAGES):
         profile = _with_defaults(load())
-    return _store(profile or _with_defaults({}))
+    return _store(profile or _with_defaults({}), version)
 
 
 def invalidate() -> None:
-    """Makes this process load the profile again. The others follow within `CACHE_SECONDS`."""
+    """Makes this server's workers load the profile again. Others follow within `CACHE_SECONDS`."""
+    _version[:] = os.urandom(len(_version))
     caches["process"].delete(_CACHE_KEY)
 
 
@@ -71,8 +78,8 @@ def image_url(kind: str, digest: str | None) -> str:
     return f"/about/images/{kind}-{digest}.png" if digest else static(DEFAULT_IMAGES[kind])
 
 
-def _store(profile: PublicProfile) -> PublicProfile:
-    caches["process"].set(_CACHE_KEY, (profile, time.monotonic()), timeout=None)
+def _store(profile: PublicProfile, version: bytes) -> PublicProfile:
+    caches["process"].set(_CACHE_KEY, (profile, time.monotonic(), version), timeout=None)
     return profile
 
 

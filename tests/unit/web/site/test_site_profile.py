@@ -1,5 +1,6 @@
 """The administrator sets the site's name, logo and colour."""
 
+import multiprocessing
 from email import message_from_bytes, policy
 from io import BytesIO
 from typing import Any
@@ -194,6 +195,19 @@ def test_an_outage_keeps_the_last_profile(
 
     with outage_of("accounts", settings):
         assert "Old name" in Client().get("/login").text
+
+    assert "New name" in Client().get("/login").text
+
+
+@pytest.mark.filterwarnings("ignore:.*use of fork:DeprecationWarning")
+def test_a_change_in_another_worker_shows_at_once(superuser: Client) -> None:
+    save(superuser, name="Old name")
+    assert "Old name" in Client().get("/login").text
+
+    SiteProfile.objects.update(name="New name")
+    worker = multiprocessing.get_context("fork").Process(target=profile.invalidate)
+    worker.start()
+    worker.join()
 
     assert "New name" in Client().get("/login").text
 
