@@ -101,6 +101,7 @@ nav:
           - decisions/posting.md
           - decisions/visibility.md
           - decisions/queries.md
+          - decisions/workers.md
           - decisions/connections.md
           - decisions/timelines.md
           - decisions/cache.md

@@ -5,11 +5,13 @@ push the outage's beginning out of a rotating log.
 """
 
 import logging
+import mmap
 import threading
 import time
 from dataclasses import dataclass, field
 
 from common.errors import is_outage, one_line
+from common.limits.workers import MAX_WORKERS
 
 REMINDER_SECONDS = 60.0
 
@@ -27,6 +29,10 @@ class _Failure:
 
 _lock = threading.Lock()
 _failures: dict[str, _Failure] = {}
+# Forked workers share this memory, because any of them may be asked for /ready. A worker's byte is
+# set while it has a broken loop, or while it is missing.
+_is_broken_by_worker = mmap.mmap(-1, MAX_WORKERS)
+_worker_index = 0
 
 
 def record_failure(loop: str, error: Exception) -> None:
@@ -38,6 +44,7 @@ def record_failure(loop: str, error: Exception) -> None:
         if not failure.loops:
             failure.began_at, failure.is_logged = now, False
         failure.loops.add(loop)
+        _share()
         if now - failure.logged_at < REMINDER_SECONDS:
             return
         if failure.is_logged:
@@ -59,6 +66,7 @@ def record_success(loop: str) -> None:
                 seconds = time.monotonic() - failure.began_at
                 log.warning("%s works again: the failure ended after %.0f s", loop, seconds)
             failure.loops.discard(loop)
+        _share()
 
 
 def list_broken_loops() -> list[str]:
@@ -68,10 +76,37 @@ def list_broken_loops() -> list[str]:
         return sorted({loop for failure in failures for loop in failure.loops})
 
 
+def is_any_worker_broken() -> bool:
+    """Returns whether a worker of this server has a broken loop, or waits to be replaced."""
+    return any(_is_broken_by_worker[:])
+
+
+def report_as(worker_index: int) -> None:
+    """Names this forked process. Call it before any loop starts."""
+    global _worker_index
+    _worker_index = worker_index
+
+
+def mark_missing(worker_index: int) -> None:
+    _is_broken_by_worker[worker_index] = True
+
+
+def mark_present() -> None:
+    with _lock:
+        _share()
+
+
 def reset() -> None:
     """Forgets all failures. Tests use it."""
     with _lock:
         _failures.clear()
+        _share()
+
+
+def _share() -> None:
+    _is_broken_by_worker[_worker_index] = any(
+        failure.loops and not failure.is_outage for failure in _failures.values()
+    )
 
 
 def _name_client(error: BaseException) -> str:

@@ -46,8 +46,8 @@ def wake(using: str, topic: str = OUTBOX) -> None:
     receivers = tuple(_receivers.get((using, topic), ()))
     for receiver in receivers:
         receiver()
-    is_only_process = receivers and settings.BACKGROUND_THREADS
-    if not is_only_process and connections[using].vendor == "postgresql":
+    has_all_receivers = receivers and settings.BACKGROUND_THREADS
+    if not has_all_receivers and connections[using].vendor == "postgresql":
         _notifier.add((using, topic))
 
 

@@ -19,7 +19,7 @@ os.environ.setdefault("DJANGO_SETTINGS_MODULE", "twitter_project.settings.dev")
 django.setup(set_prefix=False)
 
 from common.database import version_check  # noqa: E402 apps must be ready
-from common.postgresql import deadlines, pool  # noqa: E402
+from common.postgresql import deadlines  # noqa: E402
 from twitter_project import startup  # noqa: E402
 from twitter_project.server.wsgi_handler import Handler  # noqa: E402
 
@@ -27,8 +27,6 @@ application = Handler()
 
 version_check.require_migrations()
 deadlines.set_for_process(settings.DATABASE_DEADLINE_SECONDS)
-if settings.BACKGROUND_THREADS:
-    pool.turn_on(*settings.DATABASES)
 
 # Disconnect the signal handlers that Django runs around each request, but that are not needed.
 # Database connections are checked at the end of a request, so not at the start of the next one.

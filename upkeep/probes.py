@@ -241,13 +241,13 @@ def media_folder() -> None:
 
 
 def embedded_broker() -> None:
-    """Raises if the embedded broker exists twice, has dead letters, or has a failing loop.
+    """Raises if the embedded broker exists twice, has dead letters, or a loop does not work.
 
     Only our own code publishes to this broker, so a dead letter means that something is broken.
     """
     _require_one("broker")
-    if broken_loops := failure_log.list_broken_loops():
-        raise RuntimeError(f"these loops fail: {', '.join(broken_loops)}")
+    if failure_log.is_any_worker_broken():
+        raise RuntimeError("a loop fails, or a worker is missing")
     close_old_connections()
     for worker in workers().values():
         if broker().depth(dead_queue(worker.queue)):

@@ -96,6 +96,14 @@ def share_metrics() -> Iterator[None]:
         shutil.rmtree(folder, ignore_errors=True)
 
 
+def forget_process(pid: int | None) -> None:
+    """Drops the gauges of a process that has ended, such as its number of live connections."""
+    if "PROMETHEUS_MULTIPROC_DIR" in os.environ:  # noqa: TID251 set by `share_metrics`
+        from prometheus_client.multiprocess import mark_process_dead
+
+        mark_process_dead(pid)  # type: ignore[no-untyped-call]
+
+
 def _registry() -> CollectorRegistry:
     from prometheus_client import REGISTRY, CollectorRegistry
     from prometheus_client.multiprocess import MultiProcessCollector

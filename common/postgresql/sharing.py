@@ -1,4 +1,4 @@
-"""Lets the threads of a site in one process share a few connections.
+"""Lets the threads of a site on one server share a few connections.
 
 Django gives each thread a connection, and such a site has up to 90 threads. With sharing, a thread
 borrows a connection for one cursor or one transaction. So it holds none while it sleeps, or while

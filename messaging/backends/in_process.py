@@ -1,7 +1,7 @@
 """The embedded broker. Its queues are in a database table, so messages survive a restart.
 
 It publishes in the relay's transaction, so an event moves from the outbox to the queues atomically.
-It works in one process only, because a `threading.Event` wakes the consumers. A consumer that
+The relay and the consumers are threads of one process, which wake each other. A consumer that
 keeps up also gets its messages in memory, so it queries the database only to delete them.
 """
 
@@ -199,7 +199,7 @@ class InProcessBroker:
 
     def _wake(self, queue: str, deliveries: Sequence[Delivery] = ()) -> None:
         self._arrivals_in(queue).announce(deliveries)
-        if not self._has_consumers:  # this is a command, beside the server
+        if not self._has_consumers:  # this is a command, or a further web worker
             wakeup.wake(alias("messaging"), QueuedMessage._meta.db_table)
 
     def _arrivals_in(self, queue: str) -> _Arrivals:

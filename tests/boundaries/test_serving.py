@@ -227,7 +227,7 @@ def test_a_taken_port_is_reported_in_one_line() -> None:
 def test_several_workers_need_real_servers(settings: Settings) -> None:
     settings.REDIS_URL = None
 
-    with pytest.raises(CommandError, match="embedded parts live in one process"):
+    with pytest.raises(CommandError, match="several workers need PostgreSQL and Redis"):
         call_command("serve", port=0, workers=2)
 
 

@@ -55,7 +55,7 @@ def check_shell(environment: Mapping[str, str], file_variables: Mapping[str, str
     """Refuses shell variables that conflict with the site. `file_variables` come from `.env`."""
     for name, value in environment.items():
         if value and _MULTI_PROCESS_VARIABLES.fullmatch(name):
-            raise CommandError(f"{name}: init installs a site of one process; unset the variable")
+            raise CommandError(f"{name}: init installs a site on one server; unset the variable")
         is_from_compose = IS_COMPOSE and name in COMPOSE_VARIABLES
         if file_variables.get(name, value) != value and not is_from_compose:
             raise CommandError(f"{name}: differs between your shell and .env; unset it")
@@ -64,7 +64,7 @@ def check_shell(environment: Mapping[str, str], file_variables: Mapping[str, str
 
 
 def check_env_file(file: Path, file_variables: Mapping[str, str], questions: Questions) -> None:
-    """Refuses an existing file unless it is for a single-process site and agrees with the flags."""
+    """Refuses an existing file unless it is for a site on one server and agrees with the flags."""
     if file_variables.get(
         env_file.SETTINGS_VARIABLE
     ) != PRODUCTION_SETTINGS or not file_variables.get("SINGLE_PROCESS"):

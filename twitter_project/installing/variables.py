@@ -14,6 +14,7 @@ from twitter_project.installing.questions import Questions
 from twitter_project.settings import local_keys
 from twitter_project.settings.addresses import SMTP_PORTS, check_url
 from twitter_project.settings.languages import list_available_languages, read_languages
+from upkeep import machine
 from upkeep.program import COMPOSE_VARIABLES
 
 PRODUCTION_SETTINGS = "twitter_project.settings.prod"
@@ -37,7 +38,7 @@ _DOMAIN_PATTERN = re.compile(rf"localhost|(?=.{{,253}}$)({_LABEL}\.)+(?=[a-z]){_
 # If these variables are set in the shell, `init` uses them. They are copied to `.env`, so that the
 # systemd service uses the same values.
 _PATH_VARIABLES = ("DATA_DIR", "MEDIA_DIR", "BACKUP_DIR", "TLS_CA_FILE")
-_INHERITED_VARIABLES = re.compile(r"PORT|S3_\w+|OIDC_\w+|PASSWORD_LOGIN|SESSION_DAYS")
+_INHERITED_VARIABLES = re.compile(r"PORT|WEB_WORKERS|S3_\w+|OIDC_\w+|PASSWORD_LOGIN|SESSION_DAYS")
 
 
 def ask(questions: Questions) -> dict[str, str]:
@@ -50,6 +51,7 @@ def ask(questions: Questions) -> dict[str, str]:
     site = {
         env_file.SETTINGS_VARIABLE: PRODUCTION_SETTINGS,
         "SINGLE_PROCESS": "on",
+        "WEB_WORKERS": str(machine.measure().workers),
         "ALLOWED_HOSTS": domain,
         "SITE_NAME": questions.ask("--site-name", "Name of the site", _check_name, domain),
         **_ask_for_languages(questions),
@@ -254,7 +256,7 @@ def _inherit(environment: Mapping[str, str]) -> dict[str, str]:
 
 
 def _generate_secrets() -> dict[str, str]:
-    """Generates the secret keys. A single-process site does not need GRPC_TOKEN_KEYS."""
+    """Generates the secret keys. A site on one server does not need GRPC_TOKEN_KEYS."""
     keys = local_keys.generate()
     return {
         "SECRET_KEY": keys["secret_key"],

@@ -1,7 +1,8 @@
-"""Serves HTTP in the command's own process, for a site with embedded parts.
+"""Serves HTTP in this process, for a site with embedded parts.
 
-Such a site can have only one worker. A parent that forked it would take half as much memory again:
-Python writes to the objects that it reads, so the worker would copy most pages of the parent.
+A site with one worker runs it in the command's own process. A parent that forked it would take half
+as much memory again: Python writes to the objects that it reads, so the worker would copy most
+pages of the parent. `supervisor` forks several of these servers.
 """
 
 import asyncio

@@ -11,6 +11,8 @@ from .addresses import read_origin
 from .environment import env
 
 PORT: int = env.int("PORT", 8000, validate=validate.Range(0, 65535))  # for `manage.py serve`
+# `serve` starts this many workers, or as many as the machine can carry if those are fewer.
+WEB_WORKERS: int = env.int("WEB_WORKERS", 1, validate=validate.Range(1))
 
 SITE_NAME: str = env.str("SITE_NAME", "Microblog")  # shown by the web client
 # The URL that links in e-mails begin with. If it is unset, `serve` and `runserver` use the URL on

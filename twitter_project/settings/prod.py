@@ -32,9 +32,9 @@ def _require_key(name: str, kind: str) -> str:
 
 for _name in ("DATABASE_URL", "REDIS_URL"):
     _require(_name)
-# One process can keep the queues in PostgreSQL and the search index in DATA_DIR. The operator must
-# opt in with SINGLE_PROCESS, because several processes without these URLs would each have an index
-# of their own.
+# One `serve` and its workers can keep the queues in PostgreSQL and the search index in DATA_DIR.
+# The operator must opt in with SINGLE_PROCESS, because several servers without these URLs would
+# each have an index of their own.
 if not env.bool("SINGLE_PROCESS", False):
     _require("RABBITMQ_URL")
     if "search" in SERVICES:

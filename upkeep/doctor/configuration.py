@@ -1,4 +1,4 @@
-"""Checks the secrets and the settings, and looks for an unfinished restore."""
+"""Checks the secrets, the workers and the settings, and looks for an unfinished restore."""
 
 import os
 from collections.abc import Iterator
@@ -8,7 +8,7 @@ from django.conf import settings
 from django.core import checks
 
 from common.errors import one_line
-from upkeep import data_lock
+from upkeep import data_lock, machine
 from upkeep.doctor.findings import Finding
 from upkeep.program import PROGRAM
 
@@ -42,6 +42,15 @@ def check_secrets() -> Iterator[Finding]:
 def check_restore() -> Iterator[Finding]:
     if os.path.exists(data_lock.find_marker()):
         yield Finding("restore", "is running or was interrupted", f"run {PROGRAM} restore again")
+
+
+def check_workers() -> Iterator[Finding]:
+    """Applies only to a site on one server, where this machine is the one that serves it."""
+    if not (settings.IS_PRODUCTION and settings.BACKGROUND_THREADS) or settings.EMBEDDED_DATABASE:
+        return
+    this_machine = machine.measure()
+    text = f"WEB_WORKERS is {settings.WEB_WORKERS}; {this_machine} can carry {this_machine.workers}"
+    yield Finding("workers", text)
 
 
 def check_settings() -> Iterator[Finding]:

@@ -8,7 +8,7 @@ from django.db import connections
 from upkeep.doctor.administrators import check_administrators
 from upkeep.doctor.backups import check_backups
 from upkeep.doctor.clock import check_future_posts
-from upkeep.doctor.configuration import check_restore, check_secrets, check_settings
+from upkeep.doctor.configuration import check_restore, check_secrets, check_settings, check_workers
 from upkeep.doctor.databases import check_database
 from upkeep.doctor.demo import check_demo_accounts
 from upkeep.doctor.factors import check_factors
@@ -52,6 +52,7 @@ def run_checks() -> Iterator[Finding]:
         "grpc": check_grpc,
         "hosts": check_processes,
         "server": check_server,
+        "workers": check_workers,
         "site url": check_site_url,
         "clock": check_future_posts,
         "members only": check_members_only,

@@ -18,6 +18,7 @@ from tests.support.commands import ROOT
 from tests.support.servers.site_proxies import describe_installation
 from twitter_project.installing import administrator, existing, new_files, system_files, variables
 from twitter_project.installing.questions import Questions
+from upkeep import machine
 
 FLAGS = {
     "domain": "Example.com",
@@ -43,6 +44,7 @@ def test_a_new_site_is_closed_and_has_only_the_secrets_that_it_needs() -> None:
     assert chosen == {
         "DJANGO_SETTINGS_MODULE": "twitter_project.settings.prod",
         "SINGLE_PROCESS": "on",
+        "WEB_WORKERS": str(machine.measure().workers),
         "ALLOWED_HOSTS": "example.com",
         "SITE_NAME": "example.com",
         "MEMBERS_ONLY": "on",

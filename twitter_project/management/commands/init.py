@@ -23,7 +23,7 @@ from twitter_project.installing import (
     variables,
 )
 from twitter_project.installing.questions import Questions
-from upkeep import data_lock
+from upkeep import data_lock, machine
 from upkeep.program import PROGRAM
 
 
@@ -196,7 +196,9 @@ class Command(BaseCommand):
             f"Then log in at {settings.SITE_URL}/login, where a checklist has the next steps.\n"
             f"The admin is at {settings.SITE_URL}/{settings.ADMIN_PATH}\n"
             f"{'Only members' if settings.MEMBERS_ONLY else 'Everyone'} can read the site.\n"
-            f"REGISTRATION in .env says who can register. It is `{settings.REGISTRATION}` now."
+            f"REGISTRATION in .env says who can register. It is `{settings.REGISTRATION}` now.\n"
+            f"WEB_WORKERS in .env says how many processes serve the site. It is "
+            f"{settings.WEB_WORKERS} now, for {machine.measure()}."
         )
         if settings.FEDERATES:
             peers = "all servers" if settings.FEDERATION == "open" else "the servers that you allow"

@@ -12,4 +12,4 @@ class Command(serve.Command):
 
     def add_arguments(self, parser: argparse.ArgumentParser) -> None:
         super().add_arguments(parser)
-        parser.set_defaults(migrate=False, seed=False)
+        parser.set_defaults(migrate=False, seed=False, workers=1)

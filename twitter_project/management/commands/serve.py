@@ -1,7 +1,9 @@
 import argparse
+import logging
 import shlex
 import socket
 import sys
+from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from typing import Any
@@ -19,10 +21,14 @@ from common import lifecycle, systemd
 from common.addresses import is_loopback
 from common.database.version_check import check_databases, require_migrations
 from common.errors import OUTAGES
+from common.limits.workers import MAX_WORKERS
 from common.observability import monitor
 from common.site.members_only import check_mark_at_start
-from upkeep import data_lock, embedded_database, lost_data
+from twitter_project import startup
+from upkeep import data_lock, embedded_database, lost_data, machine
 from upkeep.program import PROGRAM
+
+log = logging.getLogger(__name__)
 
 
 def _has_embedded_parts() -> bool:
@@ -49,7 +55,11 @@ class Command(BaseCommand):
             default=settings.PORT,
             help="the port to listen on (PORT, or 8000)",
         )
-        parser.add_argument("--workers", type=types.count, default=1, help="web processes (1)")
+        parser.add_argument(
+            "--workers",
+            type=types.count,
+            help="web processes (1; for `serve`, WEB_WORKERS if the machine can carry so many)",
+        )
         parser.add_argument("--threads", type=types.count, default=4, help="threads of each (4)")
         parser.add_argument(
             "--drain",
@@ -71,7 +81,8 @@ class Command(BaseCommand):
         )
 
     def execute(self, *args: Any, **options: Any) -> str | None:
-        if self._is_single_process():
+        options["workers"] = options["workers"] or _choose_workers()
+        if self._uses_embedded_server() and options["workers"] == 1:
             return super().execute(*args, **options)
         with monitor.share_metrics():  # before the system checks import everything
             return super().execute(*args, **options)
@@ -81,8 +92,7 @@ class Command(BaseCommand):
         from twitter_project.server import request_bodies
 
         host, port = _resolve(options["host"]), options["port"]
-        if options["workers"] > 1 and _has_embedded_parts():
-            raise CommandError("embedded parts live in one process: set their URLs, or --workers 1")
+        _check_workers(options["workers"])
         port = require_free_port(host, port)  # before migrating and seeding
         url = prepare(host, port, migrate=options["migrate"], seed=options["seed"])
         greeting = format_greeting(url, with_demo=_should_seed(options["seed"]))
@@ -94,15 +104,25 @@ class Command(BaseCommand):
         start_monitor = partial(monitor.start, _ready, *collectors)
 
         # Each mode imports only its own server.
-        if self._is_single_process():
+        if self._uses_embedded_server():
             from twitter_project.server import single_process
 
-            with _bind(host, port) as listener:
-                server = single_process.load(options["threads"], options["drain"])
-                start_monitor()  # its collectors use the embedded parts, which exist only now
-                listener.listen()
-                announce()
-                server.run([listener])
+            def serve(index: int, on_listening: Callable[[], None]) -> None:
+                startup.become_worker(index, options["workers"])
+                with _bind(host, port, is_shared=options["workers"] > 1) as listener:
+                    server = single_process.load(options["threads"], options["drain"])
+                    if index == 0:
+                        start_monitor()  # its collectors use the embedded parts, which exist now
+                    listener.listen()
+                    on_listening()
+                    server.run([listener])
+
+            if options["workers"] == 1:
+                serve(0, announce)
+            else:
+                from twitter_project.server.supervisor import Supervisor
+
+                Supervisor(serve, options["workers"]).run(announce, drain_seconds=options["drain"])
         else:
             from twitter_project.server import worker_processes
 
@@ -117,13 +137,38 @@ class Command(BaseCommand):
                 announce=announce,
             )
 
-    def _is_single_process(self) -> bool:
+    def _uses_embedded_server(self) -> bool:
         return self.keeps_connections and _has_embedded_parts()
 
     def _announce(self, greeting: str) -> None:
         self.stdout.write(greeting)
         self.stdout.flush()
         systemd.notify_ready()
+
+
+def _choose_workers() -> int:
+    """`.env` may come from the backup of a larger server, so the machine limits WEB_WORKERS."""
+    wanted_count: int = settings.WEB_WORKERS
+    this_machine = machine.measure()
+    if wanted_count <= this_machine.workers:
+        return wanted_count
+    log.warning(
+        "WEB_WORKERS is %d, but with %s the site starts only %d",
+        wanted_count, this_machine, this_machine.workers,
+    )  # fmt: skip
+    return this_machine.workers
+
+
+def _check_workers(count: int) -> None:
+    if count == 1 or not _has_embedded_parts():
+        return
+    if settings.EMBEDDED_DATABASE or not settings.REDIS_URL:
+        raise CommandError(
+            "several workers need PostgreSQL and Redis: set DATABASE_URL and REDIS_URL, "
+            "or use --workers 1"
+        )
+    if count > MAX_WORKERS:
+        raise CommandError(f"--workers: must be at most {MAX_WORKERS} without RABBITMQ_URL")
 
 
 def format_greeting(url: str, *, with_demo: bool) -> str:
@@ -218,9 +263,14 @@ def require_free_port(host: str, port: int) -> int:
     return free_port
 
 
-def _bind(host: str, port: int) -> socket.socket:
+def _bind(host: str, port: int, *, is_shared: bool = False) -> socket.socket:
+    """With `is_shared`, Linux spreads new connections evenly over the workers that listen.
+
+    If they had one socket in common, the worker that wakes first would accept most of them.
+    """
     listener = socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET)
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEPORT, is_shared)
     try:
         listener.bind((host, port))
     except OSError as error:

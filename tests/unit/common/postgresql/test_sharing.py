@@ -8,6 +8,7 @@ import pytest
 from django.db import DataError, OperationalError, connections
 from django.db.transaction import atomic  # noqa: TID251 no service uses this alias
 
+from common.errors import is_outage
 from common.postgresql import deadlines, pool, sharing, waiting
 from common.postgresql.base import DatabaseWrapper
 from deploy.local.conditions import wait_until
@@ -159,6 +160,39 @@ def test_stuck_threads_do_not_stop_another_and_its_connection_is_closed_later(
 
     assert extra_pid not in pids
     wait_until(lambda: count_backends(pids | {extra_pid}) == pool.SIZE)
+
+
+@pytest.mark.parametrize("worker_count", [1, 2, 8])
+def test_stuck_workers_together_stop_at_the_limit(
+    new_thread: NewThread, worker_count: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(pool, "WAIT_SECONDS", 0)
+    deadlines.set_for_process(0.01)
+    connection_count = 1  # the watcher's
+
+    for index in range(worker_count):
+        pool.turn_on(ALIAS, worker_index=index, worker_count=worker_count)
+        with pytest.raises(OperationalError, match="connections of this process are busy"):  # noqa: PT012
+            for _ in range(100):
+                pool._pools[ALIAS].borrow(None)
+                connection_count += 1
+
+    assert pool.MAX_CONNECTIONS - worker_count <= connection_count <= pool.MAX_CONNECTIONS
+
+
+def test_a_thread_at_the_limit_gets_an_outage_and_works_again_later(new_thread: NewThread) -> None:
+    small_pool = pool._pools[ALIAS] = pool.Pool(size=1, limit=1)
+    stuck_thread, other_thread = new_thread(), new_thread()
+    with stuck_thread.cursor():
+        deadlines.set_for_process(0.01)
+        with pytest.raises(OperationalError) as refused:
+            run(other_thread)
+        deadlines.set_for_process(None)
+
+    assert is_outage(refused.value)
+    assert run(other_thread) == run(stuck_thread)
+    [connection] = small_pool._idle
+    connection.close()
 
 
 def test_the_server_ends_a_statement_that_has_missed_its_deadline(new_thread: NewThread) -> None:
