@@ -1,6 +1,6 @@
 """Runs the site as the guide for one server installs it, without the proxy."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -29,6 +29,8 @@ class Installation:
     url: str
     process: Process
     database: psycopg2.extensions.cursor
+    folder: Path  # for the logs; the site's DATA_DIR is its subfolder `data`
+    processes: Processes
 
     def wait_for_workers(self) -> None:
         wait_until(self._is_idle, problem="the workers did not finish", poll_seconds=0.05)
@@ -45,10 +47,18 @@ def choose_database_url() -> str:
 
 
 @contextmanager
-def install(database_url: str, redis_url: str, **variables: str) -> Iterator[Installation]:
-    """Starts an empty site, and drops its database at the end. The caller empties Redis.
+def install(
+    database_url: str,
+    redis_url: str,
+    /,
+    fill: Callable[[Path, dict[str, str]], None] | None = None,
+    workers: int = 1,
+    **variables: str,
+) -> Iterator[Installation]:
+    """Starts a site, and drops its database at the end. The caller empties Redis.
 
-    `variables` add to the site's environment, or override it.
+    `fill` gets the folder and the site's environment before the site starts. `variables` add to
+    that environment, or override it.
     """
     with ExitStack() as stack:
         try:
@@ -56,21 +66,24 @@ def install(database_url: str, redis_url: str, **variables: str) -> Iterator[Ins
         except DeployError as error:
             raise NotReady(str(error)) from None
         folder = Path(stack.enter_context(TemporaryDirectory(prefix="everyday-")))
-        defaults = list_variables(database_url, redis_url, folder / "data")
-        processes = Processes(folder, **defaults | variables)
+        environment = list_variables(database_url, redis_url, folder / "data") | variables
+        processes = Processes(folder, **environment)
         stack.callback(processes.stop_all)
 
-        _run(processes, "collectstatic", "--no-input")
-        _run(processes, "migrate_databases")
-        server = processes.start("serve", "--migrate", "--threads=8", f"--port={ports.find_free()}")
+        finish(processes.start("collectstatic", "--no-input"))
+        finish(processes.start("migrate_databases"))
+        if fill:
+            fill(folder, environment)
+        options = ["--threads=8", f"--workers={workers}", f"--port={ports.find_free()}"]
+        server = processes.start("serve", "--migrate", *options)
         url = web_url(server)
         connection = stack.enter_context(closing(psycopg2.connect(database_url)))
         connection.autocommit = True
-        yield Installation(url, server, connection.cursor())
+        yield Installation(url, server, connection.cursor(), folder, processes)
 
 
-def _run(processes: Processes, *arguments: str) -> None:
-    process = processes.start(*arguments)
+def finish(process: Process) -> None:
+    """Waits for a command to end. Raises `ProcessFailed` if it fails."""
     conditions.wait_until(lambda: not process.is_running, _COMMAND_SECONDS)
     if process.wait():
         raise ProcessFailed(process.describe_exit())

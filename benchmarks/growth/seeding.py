@@ -24,9 +24,9 @@ from tweets.services import backfill
 
 ENTRIES_PER_PERSON = 20
 PASSWORD = "password"
+IMAGE_KEY = "files/1-same.jpg"  # all attachments share this file
 
 _AGE_MS = 3 * 365 * 86_400_000
-_IMAGE_KEY = "files/1-same.jpg"  # all attachments share this file
 
 # Pairs of statements for before and after the load. Required columns get a default, so that
 # site.sql needs to list only the columns that matter. The indexes of large tables are built at the
@@ -55,19 +55,18 @@ ORDER BY id LIMIT 20000
 """
 
 
-def fill(*, people: int, smallest: int) -> None:
+def fill(*, people: int, smallest: int, entries_per_person: int = ENTRIES_PER_PERSON) -> None:
     """Fills the site. `smallest` is the number of users on the smallest compared site."""
-    _fill_database(people, smallest)
+    _fill_database(people, smallest, entries_per_person * people)
     _fill_index()
     if settings.FEDERATES:  # or the first job would read all remote posts to fill this index
         index().restricted.write_site_id(tweets.get_site_id()[0])
 
 
-def _fill_database(people: int, smallest: int) -> None:
-    image_path = Path(settings.MEDIA_ROOT, _IMAGE_KEY)
+def _fill_database(people: int, smallest: int, entries: int) -> None:
+    image_path = Path(settings.MEDIA_ROOT, IMAGE_KEY)
     image_path.parent.mkdir(parents=True, exist_ok=True)
     Image.radial_gradient("L").resize((640, 480)).save(image_path)
-    entries = ENTRIES_PER_PERSON * people
     files = ["site.sql", "remote.sql"] if settings.FEDERATES else ["site.sql"]
     text = "".join(Path(__file__).with_name(file).read_text() for file in files)
     script = Template(text).substitute(
@@ -81,9 +80,9 @@ def _fill_database(people: int, smallest: int) -> None:
         BACKFILL=backfill.VERSION,
         PASSWORD=make_password(PASSWORD),
         ISSUER=settings.OIDC_ISSUER,
-        KEY=_IMAGE_KEY,
+        KEY=IMAGE_KEY,
         BYTES=image_path.stat().st_size,
-        SIGNATURE=hmac.digest(b"same", f"0 {_IMAGE_KEY}".encode(), "sha256")[:16].hex(),
+        SIGNATURE=hmac.digest(b"same", f"0 {IMAGE_KEY}".encode(), "sha256")[:16].hex(),
     )
     with atomic("tweets"), connection.cursor() as cursor:
         cursor.execute("SET LOCAL work_mem = '200MB'; SET LOCAL maintenance_work_mem = '200MB'")
