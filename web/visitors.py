@@ -26,6 +26,7 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.utils import timezone
 
 from accounts import operations as accounts
+from common.database.queries import find_row
 from common.database.transactions import prune
 from common.errors import OUTAGES, ServiceError, Unauthenticated, Unavailable
 from common.http.devices import describe_device
@@ -56,6 +57,9 @@ LOGGED_OUT_COOKIE = "logged_out"
 LIMITS_COOKIE = "limits"
 # It holds the language of the last tweet. See `web.forms.languages`.
 TWEET_LANGUAGE_COOKIE = "language"
+# It holds the visitor's id, and whether they have unread chats.
+_CHATS_COOKIE = "chats"
+_CHATS_COOKIE_SECONDS = 60
 _ROLE_BY_COOKIE = {
     "moderator": "moderator",
     "administrator": "administrator",
@@ -146,8 +150,7 @@ def forget_account(response: HttpResponse) -> None:
     """Deletes the cookies that would tell the browser's next user about the account."""
     for name in (
         *_ROLE_BY_COOKIE,
-        "chats",
-        "chats_asked",
+        _CHATS_COOKIE,
         "locked",
         LIMITS_COOKIE,
         TWEET_LANGUAGE_COOKIE,
@@ -162,17 +165,20 @@ def remember_unread_chats(
 ) -> HttpResponse:
     """Stores in a cookie whether the visitor has unread chats.
 
-    Every page can then show the badge of Messages without a query. Scripts keep the cookie current.
+    For a minute, pages then show the badge of Messages without a query. Scripts renew the cookie
+    when a message arrives.
     """
-    if has_unread:
-        response.set_cookie("chats", str(request.viewer_id), httponly=True, samesite="Lax")
-    else:
-        response.delete_cookie("chats")
+    value = f"{request.viewer_id}.{has_unread:d}"
+    response.set_cookie(
+        _CHATS_COOKIE, value, max_age=_CHATS_COOKIE_SECONDS, httponly=True, samesite="Lax"
+    )
     return response
 
 
-def had_unread_chats(request: Request) -> bool:
-    return request.COOKIES.get("chats") == str(request.viewer_id)
+def recall_unread_chats(request: Request) -> bool | None:
+    """Returns whether the visitor has unread chats, or None if no cookie says so."""
+    user_id, _, has_unread = request.COOKIES.get(_CHATS_COOKIE, "").partition(".")
+    return has_unread == "1" if user_id == str(request.viewer_id) else None
 
 
 def remember_defaults(response: HttpResponse, defaults: Defaults) -> None:
@@ -288,7 +294,7 @@ def find_token(request: HttpRequest) -> str | None:
     key = _hash_secret(secret)
     if cached_token := caches["process"].get(key):
         return str(cached_token)
-    session = Session.objects.filter(key=key).first()
+    session = find_row(Session, key=key)
     if session is None:
         return None
     time_left = session.expires_at - _REFRESH_MARGIN - timezone.now()

@@ -15,6 +15,7 @@ from accounts.services.auth import apps
 from accounts.services.auth.sessions import start_session
 from benchmarks.growth import seeding
 from common.database.transactions import execute
+from feed.repair.rebuilding import rebuild
 from operations.responses import SessionResponse
 from web.visitors import sign_in
 
@@ -43,6 +44,8 @@ def fill(file: Path) -> None:
         {"cookies": _log_in(user), "token": apps.create_grant(app=app, user=user, scope=_SCOPE)}
         for user in users
     ]
+    for user in users:  # a site that is in use has its members' timelines
+        rebuild(user.id)
     file.write_text(json.dumps({"members": members, "words": _SEARCH_WORDS}))
 
 

@@ -115,7 +115,7 @@ def cookies_of(user: User) -> str:
     sign_in(RequestFactory().get("/"), response, cast(SessionResponse, session))
     position = presence.expect(user.id)
     secret, limits = (response.cookies[name].value for name in ("session", "limits"))
-    return f"session={secret}; limits={limits}; live={user.id}.0.{position}"
+    return f"session={secret}; limits={limits}; chats={user.id}.0; live={user.id}.0.{position}"
 
 
 ROWS = [

@@ -12,12 +12,13 @@ PostgreSQL uses one plan for all values, so a statement must suit one index: see
 `common.database.index_order`. The benchmark `growth` checks that.
 """
 
+from collections.abc import Mapping
 from datetime import UTC, datetime
-from functools import lru_cache
+from functools import cache, lru_cache
 from typing import Any
 
-from django.db import connections
-from django.db.models import BigIntegerField, Expression, QuerySet
+from django.db import connections, router
+from django.db.models import BigIntegerField, Expression, Model, QuerySet
 
 from common.database.transactions import alias
 
@@ -63,7 +64,32 @@ def fetch(
     service: str, statement: str, **values: int | str | bytes | datetime | list[int]
 ) -> list[tuple[Any, ...]]:
     """Returns the rows of a statement with parameters such as `%(user_id)s`."""
-    connection = connections[alias(service)]
+    return _fetch(alias(service), statement, values)
+
+
+def find_row[M: Model](model: type[M], **key: int | str) -> M | None:
+    """Works like `model.objects.filter(**key).first()` for a unique key, at a third of its cost."""
+    using, fields = router.db_for_read(model), model._meta.concrete_fields
+    rows = _fetch(using, _select_by_key(model, tuple(key), using), key)
+    if not rows:
+        return None
+    values = [
+        field.from_db_value(value, None, connections[using])
+        if hasattr(field, "from_db_value")
+        else value
+        for field, value in zip(fields, rows[0], strict=True)
+    ]
+    return model.from_db(using, [field.attname for field in fields], values)
+
+
+@cache
+def _select_by_key(model: type[Model], names: tuple[str, ...], using: str) -> str:
+    rows = model._base_manager.using(using).filter(**{name: Param(name) for name in names})
+    return to_sql(rows.order_by())
+
+
+def _fetch(using: str, statement: str, values: Mapping[str, object]) -> list[tuple[Any, ...]]:
+    connection = connections[using]
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
             cursor.execute(_as_prepared_statement(statement), values)

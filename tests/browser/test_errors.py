@@ -43,7 +43,7 @@ def test_a_refusal_stays_in_the_composer_until_the_next_input(alice: Visitor) ->
 
 def test_replying_to_a_deleted_tweet_keeps_the_page(alice: Visitor) -> None:
     page = alice.page
-    page.route("**/ticket", lambda route: None)  # a live update would remove the tweet
+    page.route_web_socket("**/live", lambda socket: None)  # a live update would remove the tweet
     tweet = alice.post("Soon gone")
     url = tweet.locator("[href$='/delete']").get_attribute("href")
     assert post_form(page, url, form={"next": "/home"}, max_redirects=0).status == 302

@@ -294,7 +294,8 @@ def test_a_request_to_follow_is_offered(alice: Visitor, open_browser: OpenBrowse
     expect(alice.page.get_by_role("main").get_by_text(f"@{carol.username}")).to_be_visible()
 
 
-def test_a_later_view_asks_for_the_page_and_a_ticket_alone(alice: Visitor) -> None:
+def test_a_later_view_asks_for_the_page_alone(open_browser: OpenBrowser) -> None:
+    alice, bob = open_browser().register(), open_browser().register()
     page = alice.page
 
     def list_requests() -> set[str]:
@@ -308,10 +309,16 @@ def test_a_later_view_asks_for_the_page_and_a_ticket_alone(alice: Visitor) -> No
         return {path for path in paths if not path.startswith(cached)}
 
     list_requests()
-    assert list_requests() == {"/home", "/ticket"}
+    assert list_requests() == {"/home"}
 
     alice.post("A change")
-    assert list_requests() == {"/home", "/ticket", "/sidebar"}
+    assert list_requests() == {"/home"}
+
+    page.goto(f"/@{bob.username}")
+    with page.expect_response(f"/@{bob.username}/follow"):
+        page.get_by_role("main").get_by_role("button", name="Follow").first.click()
+    expect(page.get_by_role("main").get_by_role("button", name="Following")).to_be_visible()
+    assert list_requests() == {"/home", "/sidebar"}
 
 
 def test_back_still_offers_the_posts_that_were_waiting(open_browser: OpenBrowser) -> None:

@@ -40,7 +40,7 @@ def test_a_page_preloads_exactly_the_modules_that_it_imports(carol: Visitor, pat
 
     without_preloads = page.request.get(path).text().replace('rel="modulepreload"', "")
     page.route(path, lambda route: route.fulfill(body=without_preloads, content_type="text/html"))
-    page.route("/ticket", lambda route: route.fulfill(status=204))  # events load more modules
+    page.route_web_socket("**/live", lambda socket: None)  # events load more modules
     page.goto(path)
 
     imported = [file["name"] for file in page.evaluate(LIST_FILES) if file["name"].endswith(".js")]

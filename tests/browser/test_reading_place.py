@@ -148,7 +148,7 @@ def test_changes_below_the_reader_of_a_chat_move_nothing(alice: Visitor, bob: Vi
 def test_earlier_messages_load_above_the_reader(alice: Visitor, bob: Visitor) -> None:
     send(alice, bob, *(f"Number {number}." for number in range(40)))
     # Late live events about these messages would load the earlier ones, too.
-    bob.page.route("**/ticket", lambda route: route.fulfill(status=204))
+    bob.page.route_web_socket("**/live", lambda socket: None)
     bob.page.goto(url_of(alice))
     link = bob.page.get_by_role("link", name="Earlier messages")
     read(link)

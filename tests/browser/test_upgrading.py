@@ -137,6 +137,7 @@ def test_a_page_that_stays_outdated_reloads_only_once(open_browser: OpenBrowser)
         route.continue_(headers=route.request.headers | {"x-page-version": "other"})
 
     page.route("/ticket", refuse)
+    page.route_web_socket("**/live", lambda socket: socket.close())  # the page needs a new ticket
     page.on("load", loads.append)
     page.goto("/home")
 

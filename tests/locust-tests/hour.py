@@ -10,6 +10,7 @@ are those that a browser makes for a page. Its cache has the static files alread
 
 import html
 import json
+import math
 import random
 import re
 import secrets
@@ -31,7 +32,7 @@ from locust.env import Environment
 ACTION_SECONDS = 20
 _PICTURES_PER_PAGE = 2
 # How long a browser reuses these responses.
-_CHATS_SECONDS, _SIDEBAR_SECONDS, _AVATAR_SECONDS = 60, 120, 300
+_SIDEBAR_SECONDS = _AVATAR_SECONDS = 300
 _GZIP = {"Accept-Encoding": "gzip"}
 _SCRIPT_HEADERS = re.compile(r"hx-headers='([^']*)'")
 
@@ -134,14 +135,10 @@ class Browser(Member):
         # The member has been here for a while, so the cached responses have all ages.
         self.fresh_until = {
             name: time.monotonic() + random.uniform(0, seconds)
-            for name, seconds in [
-                ("chats", _CHATS_SECONDS),
-                ("sidebar", _SIDEBAR_SECONDS),
-                ("avatar", _AVATAR_SECONDS),
-            ]
+            for name, seconds in [("sidebar", _SIDEBAR_SECONDS), ("avatar", _AVATAR_SECONDS)]
         }
         super().on_start()
-        self.cookies = dict(self.member["cookies"])
+        self.cookies = {name: (value, math.inf) for name, value in self.member["cookies"].items()}
 
     def on_stop(self) -> None:
         self.disconnect()
@@ -189,22 +186,25 @@ class Browser(Member):
         return None
 
     def send(self, method: str, path: str, name: str, headers: dict[str, str], **options):
-        cookies = "; ".join(f"{name}={value}" for name, value in self.cookies.items())
+        now = time.time()
+        cookies = "; ".join(
+            f"{name}={value}" for name, (value, expires) in self.cookies.items() if expires > now
+        )
         response = self.client.request(
             method, path, name, headers=_GZIP | headers | {"Cookie": cookies}, **options
         )
-        self.cookies |= {cookie.name: cookie.value for cookie in self.client.cookiejar}
+        for cookie in self.client.cookiejar:
+            self.cookies[cookie.name] = (cookie.value, cookie.expires or math.inf)
         self.client.cookiejar.clear()
         return response
 
     def submit(self, path: str, name: str, form: dict[str, str]) -> None:
         headers = {"X-Page-Version": self.version, "HX-Request": "true"}
         self.send("POST", path, f"page {name}", headers, data=form)
-        self.fresh_until["sidebar"] = 0
 
     def open(self, path: str, name: str) -> str:
         """Opens a page, with the requests of its scripts and pictures. Returns its HTML."""
-        self.cookies["live"] = self.live_cookie if self.socket else ""
+        self.cookies["live"] = (self.live_cookie, time.time() + 5 if self.socket else 0)
         self.disconnect()
         response = self.send("GET", path, f"page {name}", {"Accept": "text/html"})
         if response.status_code != 200:
@@ -213,8 +213,6 @@ class Browser(Member):
         self.script_headers = json.loads(_SCRIPT_HEADERS.search(page)[1])
         Browser.version = self.script_headers["X-Page-Version"]
         self.connect(page)
-        if self.is_due("chats", _CHATS_SECONDS):
-            self.send("GET", "/messages/unread", "unread chats", self.script_headers)
         if 'hx-get="/sidebar"' in page and self.is_due("sidebar", _SIDEBAR_SECONDS):
             self.send("GET", "/sidebar", "sidebar", self.script_headers | {"HX-Request": "true"})
         if self.is_due("avatar", _AVATAR_SECONDS):
@@ -233,11 +231,6 @@ class Browser(Member):
     def connect(self, page: str) -> None:
         """Connects to live updates, as web/static/web/live.js does."""
         ticket = _find(r'data-ticket="([^"]+)"', page)
-        if not ticket:
-            response = self.send("POST", "/ticket", "ticket", self.script_headers)
-            if response.status_code != 200:
-                return
-            ticket = response.json()["ticket"]
         position = _find(r'data-position="([^"]*)"', page)
         command = {
             "unsubscribe": ["home"],
@@ -246,7 +239,10 @@ class Browser(Member):
             **({"resume": position} if position else {}),
         }
         with self.environment.events.request.measure("GET", "WebSocket"):
-            url, protocols = f"ws{self.host.removeprefix('http')}/live", ["live", f"ticket.{ticket}"]
+            url, protocols = (
+                f"ws{self.host.removeprefix('http')}/live",
+                ["live", f"ticket.{ticket}"],
+            )
             self.socket = websocket.create_connection(
                 url, timeout=60, subprotocols=protocols, skip_utf8_validation=True
             )

@@ -1,7 +1,7 @@
 """A mixed load: 60 % feed reads, 20 % reads of tweets, 10 % posts, 5 % search, 5 % follows.
 
-    RATE_LIMITS=off make run
-    make load HOST=http://127.0.0.1:8000 USERS=50 DURATION=30s
+RATE_LIMITS=off make run
+make load HOST=http://127.0.0.1:8000 USERS=50 DURATION=30s
 """
 
 import random

@@ -16,12 +16,15 @@ from accounts import operations as accounts
 from common.errors import OUTAGES, ServiceError
 from common.languages import current_language
 from notifications import operations as notifications
+from tweets import operations as tweets
+from web import live_tickets
 from web.identities import describe_provider
 from web.pages.version import VERSION_FIELD, page_version
 from web.visitors import (
     Request,
-    had_unread_chats,
     own_avatar_url,
+    recall_unread_chats,
+    remember_unread_chats,
     was_administrator,
     was_moderator,
 )
@@ -35,6 +38,8 @@ def render_page(
     request: Request, template: str, *, status: int = 200, **context: Any
 ) -> HttpResponse:
     theme = request.COOKIES.get("theme")
+    is_prefetch = "HTTP_SEC_PURPOSE" in request.META
+    has_unread_chats = None  # set if this page has asked for it
     site_profile = accounts.get_cached_site_profile()
     base_context: dict[str, Any] = {
         "site": site_profile.name,
@@ -66,19 +71,24 @@ def render_page(
         "is_session_unavailable": request.is_session_unavailable,
         # Rendering a flash message consumes it. Prefetched pages therefore omit these messages,
         # because they may never be opened.
-        "messages": () if "HTTP_SEC_PURPOSE" in request.META else get_messages(request),
+        "messages": () if is_prefetch else get_messages(request),
     }
     if request.visitor:
         base_context["own_avatar_url"] = own_avatar_url(request)
-        base_context["unread_messages"] = had_unread_chats(request)
+        base_context["unread_messages"] = recall_unread_chats(request)
         base_context["moderates"] = context.get("moderates", was_moderator(request))
         base_context["administers"] = was_administrator(request)
         base_context["page_fields"] += format_html(_HIDDEN_FIELD, "visitor", request.visitor.id)
         if not is_partial(request):
             base_context["unread"] = _count_unread(request)
+            if base_context["unread_messages"] is None and "unread_messages" not in context:
+                base_context["unread_messages"] = has_unread_chats = _find_unread_chats()
+            base_context["live_ticket"] = live_tickets.find(request)
             base_context["email_reminder"] = _find_email_reminder(request)
             base_context["waiting"] = count_moderation_queue() if base_context["moderates"] else 0
     response = render(request, f"web/{template}", base_context | context, status=status)
+    if has_unread_chats is not None and not is_prefetch:
+        remember_unread_chats(request, response, has_unread_chats)
     # Without this, the Back button could show a cached partial, or a page of a user who has logged
     # out.
     response.headers["Vary"] = "Cookie, HX-Request"
@@ -123,6 +133,14 @@ def _count_unread(request: Request) -> int | None:
         return request.num_unread
     try:
         return int(notifications.count_unread(messages=False)["unread"])
+    except (ServiceError, *OUTAGES):
+        return None
+
+
+def _find_unread_chats() -> bool | None:
+    """Returns whether the visitor has unread chats, or None on an error."""
+    try:
+        return bool(tweets.count_unread_conversations()["unread"])
     except (ServiceError, *OUTAGES):
         return None
 

@@ -128,7 +128,7 @@ def test_a_log_out_and_a_log_in_delete_the_cookies_of_the_previous_account(mona,
     left = browse(mona).post("/logout")
     entered = Client().post("/login", {"email": bob.email, "password": PASSWORD})
 
-    for name in ("moderator", "chats", "chats_asked"):
+    for name in ("moderator", "chats"):
         assert left.cookies[name]["max-age"] == entered.cookies[name]["max-age"] == 0
     assert browse(mona).cookies["moderator"]["max-age"] > 0
 

@@ -1,7 +1,7 @@
 // The connection to live updates. Each page has one, which resumes after an interruption.
 import { pageHeaders, request } from "./requests.js";
 import { replyTopics, topic, topics } from "./topics.js";
-import { fetchUnreadCount, handlers, startUpdates, watchedIds } from "./updates.js";
+import { fetchUnreadCount, handlers, watchedIds } from "./updates.js";
 
 const MIN_BACKOFF_MS = 1000;
 const MAX_BACKOFF_MS = 30000;
@@ -27,11 +27,19 @@ function isOnPage({ event, id, to }) {
   return isListed && Number(id.split("-")[1]) < Number(page.askedAt) - 2000;
 }
 
-async function connect() {
+async function takeTicket() {
+  const { ticket } = page;
+  delete page.ticket; // it works once, and for a minute
+  if (ticket && performance.now() < 50000) return ticket;
   const response = await request("/ticket", { method: "POST" });
   if (response.status === 204 || response.status === 401) return; // no live updates here, or signed out
   if (!response.ok) throw new Error(`no ticket: ${response.status}`);
-  const { ticket } = await response.json();
+  return (await response.json()).ticket;
+}
+
+async function connect() {
+  const ticket = await takeTicket();
+  if (!ticket) return;
   const scheme = location.protocol === "https:" ? "wss" : "ws";
   socket = new WebSocket(`${scheme}://${location.host}/live`, ["live", `ticket.${ticket}`]);
   const connectedAt = Date.now();
@@ -106,7 +114,6 @@ export function savePosition() {
 export function startLive() {
   if (!page.visitor) return;
   document.cookie = "live=; path=/; max-age=0"; // the cookie was only for this page
-  startUpdates();
   start();
   document.addEventListener("visibilitychange", start);
   document.addEventListener("htmx:load", watch);

@@ -1,5 +1,5 @@
 // The sidebar starts with the panels of the previous page, so it does not pop in. This module runs
-// before the first paint. htmx asks for new panels after two minutes, or after the visitor changed something.
+// before the first paint. htmx asks for new panels after five minutes, or after the visitor changed a relation.
 const panels = document.getElementById("panels");
 const visitor = document.body.dataset.visitor || "";
 const stamp = document.documentElement.lang + document.forms.act.elements.version.value;
@@ -21,14 +21,15 @@ function save(html, at = Date.now()) {
   }
 }
 
-const expire = () => save(read().html, 0);
-document.addEventListener("submit", expire, true);
-document.addEventListener("htmx:afterRequest", ({ detail }) => detail.requestConfig.verb === "get" || expire());
+// Posts and likes change no suggestion.
+const expire = (url) => /\/(t\/|compose)/.test(url) || save(read().html, 0);
+document.addEventListener("submit", ({ target }) => expire(target.action), true);
+document.addEventListener("htmx:afterRequest", ({ detail: { requestConfig: sent } }) => sent.verb === "get" || expire(sent.path));
 
 if (panels?.hasAttribute("hx-get")) {
   const { html: cachedHtml = "", at, visitor: owner } = read();
   panels.innerHTML = cachedHtml;
-  if (owner === visitor && Math.abs(Date.now() - at) < 120000) panels.removeAttribute("hx-get");
+  if (owner === visitor && Math.abs(Date.now() - at) < 300000) panels.removeAttribute("hx-get");
   panels.addEventListener("htmx:beforeSwap", ({ target, detail }) => {
     if (target !== panels || !detail.shouldSwap) return;
     save(detail.serverResponse);

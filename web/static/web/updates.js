@@ -31,9 +31,7 @@ export async function fetchUnreadCount() {
 // Renews the cookie from which pages show the badge of Messages.
 export async function fetchUnreadChats() {
   const response = await request("/messages/unread").catch(() => {});
-  if (!response?.ok) return;
-  document.getElementById("unread-messages").hidden = !(await response.json()).unread;
-  document.cookie = `chats_asked=${document.body.dataset.visitor}; path=/; max-age=60; samesite=lax`;
+  if (response?.ok) document.getElementById("unread-messages").hidden = !(await response.json()).unread;
 }
 
 function refreshChats() {
@@ -85,7 +83,3 @@ export const handlers = {
     tellNewItems("onReset", to, data.nothing_lost);
   },
 };
-
-export function startUpdates() {
-  if (!document.cookie.split("; ").includes(`chats_asked=${document.body.dataset.visitor}`)) fetchUnreadChats();
-}

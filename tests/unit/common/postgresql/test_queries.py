@@ -9,7 +9,7 @@ from django.conf import settings
 from django.db import connections
 
 from accounts.models import User
-from common.database.queries import IN_IDS, Param, PreparedStatement, fetch, to_sql
+from common.database.queries import IN_IDS, Param, PreparedStatement, fetch, find_row, to_sql
 from common.postgresql.base import DatabaseWrapper
 from common.postgresql.prepared import MAX_STATEMENTS
 from tests.support.servers.poolers import pgbouncer_running
@@ -98,3 +98,14 @@ def test_nothing_is_left_in_the_sessions_of_a_pooler(db: None) -> None:
         assert read(cursor, NEXT, number=1) == 2
         assert read(cursor, "SELECT count(*) FROM pg_prepared_statements") == 0
         assert read(cursor, "SHOW plan_cache_mode") == "auto"
+
+
+@pytest.mark.embedded
+def test_a_row_is_found_by_its_key_as_the_orm_finds_it(alice: User) -> None:
+    User.objects.filter(id=alice.id).update(locked=True, aliases=["https://old.example/alice"])
+
+    found = find_row(User, id=alice.id)
+
+    assert vars(found) | {"_state": None} == vars(User.objects.get(id=alice.id)) | {"_state": None}
+    assert found.locked is True
+    assert find_row(User, id=7) is None
