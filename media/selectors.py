@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 
 from common import file_urls
 from common.database.index_order import by_index
+from common.database.queries import find_row
 from common.errors import no_such
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
@@ -39,7 +40,7 @@ def get_own_upload(media_id: int, *, user_id: int) -> Media:
 
 def get_file(name: str) -> tuple[Media, str]:
     """Returns the row and the storage key of a file's name, which is permanent or signed."""
-    media = Media.objects.filter(id=names.find_id(name) or 0).first()
+    media = find_row(Media, id=names.find_id(name) or 0)
     if media is None:
         raise no_such("file")
     key = names.find_key(media, name)

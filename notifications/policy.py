@@ -9,6 +9,7 @@ from datetime import timedelta
 
 from django.utils import timezone
 
+from common.database.queries import find_row
 from common.database.transactions import execute_with_values
 from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Pair, Relation, User
@@ -39,7 +40,7 @@ SELECT user_id, actor_id FROM asked WHERE (
 
 
 def get_policy(user_id: int) -> Policy:
-    return Policy.objects.filter(user_id=user_id).first() or Policy(user_id=user_id)
+    return find_row(Policy, user_id=user_id) or Policy(user_id=user_id)
 
 
 def apply_policies(keys: Collection[Key], chat_ids: Mapping[Key, int]) -> dict[Key, Verdict]:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from common.database.index_order import newest_of
-from common.database.queries import IN_IDS, fetch
+from common.database.queries import IN_IDS, fetch, find_row
 from common.database.single_rows import execute_prepared
 from common.database.transactions import execute_with_values
 from grpc_services.clients.accounts import Pair
@@ -236,8 +236,10 @@ def find_read_up_to(user_ids: Collection[int]) -> dict[int, int]:
 
 
 def get_read_positions(user_id: int) -> ReadPositions:
-    rows = Inbox.objects.filter(user_id=user_id).values_list(*ReadPositions._fields)
-    return ReadPositions(*rows[0]) if rows else ReadPositions()
+    inbox = find_row(Inbox, user_id=user_id)
+    if inbox is None:
+        return ReadPositions()
+    return ReadPositions(*(getattr(inbox, name) for name in ReadPositions._fields))
 
 
 def find_recipients_of_posts(user_ids: Collection[int]) -> list[int]:

@@ -15,8 +15,9 @@ class AnnouncementQuerySet(models.QuerySet["Announcement"]):
     def started(self) -> AnnouncementQuerySet:
         return self.filter(starts_at__lte=timezone.now())
 
-    def current(self) -> AnnouncementQuerySet:
-        return self.started().exclude(ends_at__lte=timezone.now())
+    def current(self, now: models.Expression | None = None) -> AnnouncementQuerySet:
+        moment = now or timezone.now()
+        return self.filter(starts_at__lte=moment).exclude(ends_at__lte=moment)
 
 
 class Announcement(Keyed):

@@ -24,6 +24,7 @@ from accounts.selectors.users import (
     get_users,
 )
 from common.database.index_order import newest_of
+from common.database.queries import find_row
 from common.errors import NotFound
 from common.http.pagination import Page, cut_page
 from common.ids import created_at
@@ -71,7 +72,7 @@ def get_profile(
     )
     if viewer_id is None:
         return person
-    note = Note.objects.filter(user_id=viewer_id, target_id=person.user.id).first()
+    note = find_row(Note, user_id=viewer_id, target_id=person.user.id)
     return replace(person, note=note.text if note else "")
 
 

@@ -3,10 +3,11 @@
 from collections.abc import Collection
 
 from accounts.models import FeaturedTag, Preferences, User
+from common.database.queries import find_row
 
 
 def get_preferences(user_id: int) -> Preferences:
-    return Preferences.objects.filter(user_id=user_id).first() or Preferences(user_id=user_id)
+    return find_row(Preferences, user_id=user_id) or Preferences(user_id=user_id)
 
 
 def find_page_languages(user_ids: Collection[int]) -> dict[int, str]:

@@ -73,8 +73,8 @@ class Suggestion:
 def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
     """Returns the users whom the most friends follow, then the users with the most new followers.
 
-    Runs seven queries. Leaves out users whom the viewer blocks, mutes, follows, has asked to
-    follow or has dismissed. One more query leaves out remote people.
+    Usually runs seven queries. Leaves out users whom the viewer blocks, mutes, follows, has asked
+    to follow or has dismissed. One more query leaves out remote people.
     """
     key = f"candidates:{viewer_id}:{limit}"
     excluded_ids = {viewer_id, *get_preferences(viewer_id).dismissed}
@@ -100,6 +100,16 @@ def suggest(viewer_id: int, *, limit: int) -> list[Suggestion]:
 def _filter_candidates(
     viewer_id: int, candidates: Sequence[tuple[int, Sequence[int]]], limit: int
 ) -> list[Suggestion]:
+    """Returns the first suggestions. Usually it need not load more than a few candidates."""
+    suggestions = _build_suggestions(viewer_id, candidates[: 2 * limit])
+    if len(suggestions) < limit and len(candidates) > 2 * limit:
+        suggestions = _build_suggestions(viewer_id, candidates)
+    return suggestions[:limit]
+
+
+def _build_suggestions(
+    viewer_id: int, candidates: Sequence[tuple[int, Sequence[int]]]
+) -> list[Suggestion]:
     """Builds suggestions from possibly stale candidates, checking the current relations.
 
     A follow is ignored if either of its two users hides their follows. Such a user is suggested
@@ -124,7 +134,7 @@ def _filter_candidates(
                 person=Person(user=users[id], relation=relations[id]),
                 friends=[users[friend] for friend in friend_ids if friend in followed],
             )
-    return list(suggestions.values())[:limit]
+    return list(suggestions.values())
 
 
 def _may_suggest(relation: Relation) -> bool:

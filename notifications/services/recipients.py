@@ -6,6 +6,7 @@ from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from common.database.queries import find_row
 from common.database.transactions import atomic
 from common.errors import NotFound
 from common.ids import MAX_ID
@@ -29,7 +30,7 @@ def mark_read(*, user_id: int, up_to: int) -> int:
 
     A lower id than before changes nothing. Ids that do not exist yet stay unread.
     """
-    if (inbox := Inbox.objects.filter(user_id=user_id).first()) and up_to <= inbox.read_up_to:
+    if (inbox := find_row(Inbox, user_id=user_id)) and up_to <= inbox.read_up_to:
         return inbox.num_unread  # most page views end here, without a lock
     with atomic("notifications"):
         inbox = Inbox.objects.lock([user_id]).get(user_id)
@@ -52,7 +53,7 @@ def mark_read_outside_chats(*, user_id: int, up_to: int) -> int:
     The read position stops before the oldest unread message, and the notifications after it are
     marked one by one. To bound that work, only the newest `MAX_LAG` rows can stop it.
     """
-    inbox = Inbox.objects.filter(user_id=user_id).first() or Inbox(user_id=user_id)
+    inbox = find_row(Inbox, user_id=user_id) or Inbox(user_id=user_id)
     up_to = min(up_to, inbox.newest_id)
     if up_to <= inbox.read_up_to:
         return inbox.num_unread

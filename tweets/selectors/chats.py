@@ -2,15 +2,20 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable
+from functools import cache
 
 from django.db.models import Exists, F, OuterRef
 
 from common.database.index_order import newest_of
+from common.database.queries import Param, fetch, to_sql
+from common.database.transactions import alias
 from common.errors import no_such
 from common.ids import MAX_ID
 from tweets.models import ChatMember, ChatMute, ChatTweet, Tweet
 from tweets.rules.recipients import chat_of, recipients_of
 from tweets.selectors.listings import ListedEntry
+
+_MEMBER_COLUMNS = [field.attname for field in ChatMember._meta.concrete_fields]
 
 
 def find_misfiled(tweet_ids: Collection[int], tweets: Iterable[Tweet]) -> set[int]:
@@ -35,13 +40,21 @@ def list_memberships(
     user_id: int, *, before_id: int | None = None, limit: int, only_unread: bool = False
 ) -> list[ChatMember]:
     """Returns the user's chats that are not hidden, newest first. A muted chat is never unread."""
+    statement = _select_memberships(only_unread)
+    rows = fetch("tweets", statement, user_id=user_id, before_id=before_id or MAX_ID, limit=limit)
+    return [ChatMember.from_db(alias("tweets"), _MEMBER_COLUMNS, row) for row in rows]
+
+
+@cache
+def _select_memberships(only_unread: bool) -> str:
+    user_id = Param("user_id")
     rows = ChatMember.objects.filter(
-        user_id=user_id, newest_id__lt=before_id or MAX_ID, newest_id__gt=F("hidden_up_to")
+        user_id=user_id, newest_id__lt=Param("before_id"), newest_id__gt=F("hidden_up_to")
     )
     if only_unread:
         mutes = ChatMute.objects.filter(user_id=user_id, chat_id=OuterRef("chat_id"))
         rows = rows.filter(~Exists(mutes), newest_id__gt=F("read_up_to"))
-    return list(rows.order_by("-newest_id")[:limit])
+    return f"{to_sql(rows.order_by('-newest_id').values_list(*_MEMBER_COLUMNS))} LIMIT %(limit)s"
 
 
 def find_muted(chat_ids: Collection[int], user_id: int) -> set[int]:
