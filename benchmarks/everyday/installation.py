@@ -1,6 +1,6 @@
 """Runs the site as the guide for one server installs it, without the proxy."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -50,10 +50,10 @@ def choose_database_url() -> str:
 def install(
     database_url: str,
     redis_url: str,
-    /,
+    variables: Mapping[str, str],
+    *,
     fill: Callable[[Path, dict[str, str]], None] | None = None,
     workers: int = 1,
-    **variables: str,
 ) -> Iterator[Installation]:
     """Starts a site, and drops its database at the end. The caller empties Redis.
 
@@ -66,7 +66,7 @@ def install(
         except DeployError as error:
             raise NotReady(str(error)) from None
         folder = Path(stack.enter_context(TemporaryDirectory(prefix="everyday-")))
-        environment = list_variables(database_url, redis_url, folder / "data") | variables
+        environment = list_variables(database_url, redis_url, folder / "data") | {**variables}
         processes = Processes(folder, **environment)
         stack.callback(processes.stop_all)
 

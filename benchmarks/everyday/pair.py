@@ -60,7 +60,7 @@ def start_pair(database_url: str, redis_url: str, **variables: str) -> Iterator[
     """Starts the site as `install` does, and fills it."""
     with (
         push_server.serving() as server,
-        install(database_url, redis_url, **server.environment, **variables) as installation,
+        install(database_url, redis_url, {**server.environment, **variables}) as installation,
         httpx.Client(base_url=installation.url, timeout=60, trust_env=False) as client,
     ):
         yield Pair(installation, client, server)

@@ -85,7 +85,7 @@ def run_school(
     """Starts a members-only site with 2,000 members, none of whom is active yet."""
     variables = {"MEMBERS_ONLY": "on", "NUM_PROXIES": "1", "PROXY_HEADERS": "forwarded"}
     with (
-        install(database_url, redis_url, _fill, workers, **variables) as installation,
+        install(database_url, redis_url, variables, fill=_fill, workers=workers) as installation,
         _run_caddy(installation) as (url, caddy),
         _run_locust(installation.folder, url) as locust,
     ):

@@ -67,7 +67,9 @@ def prepare_memory(testbed: Testbed) -> Comparison:
 def _start(testbed: Testbed) -> _Site:
     """Starts and fills the site. It has its own database, but uses the benchmarks' Redis."""
     installation = testbed.enter(
-        install(choose_database_url(), settings.REDIS_NODES[0], SITE_LANGUAGES=",".join(_LANGUAGES))
+        install(
+            choose_database_url(), settings.REDIS_NODES[0], {"SITE_LANGUAGES": ",".join(_LANGUAGES)}
+        )
     )
     client = httpx.Client(base_url=installation.url, timeout=60, trust_env=False)
     community = Community(testbed.enter(client))

@@ -88,7 +88,7 @@ def _select_by_key(model: type[Model], names: tuple[str, ...], using: str) -> st
     return to_sql(rows.order_by())
 
 
-def _fetch(using: str, statement: str, values: Mapping[str, object]) -> list[tuple[Any, ...]]:
+def _fetch(using: str, statement: str, values: Mapping[str, Any]) -> list[tuple[Any, ...]]:
     connection = connections[using]
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
