@@ -1,7 +1,6 @@
 """The calls about follows, blocks, mutes, lists and followed hashtags."""
 
 from collections.abc import Collection
-from dataclasses import replace
 
 from accounts import selectors, services
 from accounts.selectors.relations import contacts as contact_selectors
@@ -20,12 +19,7 @@ tag_follows.get_followed_tags.implement(selectors.get_followed_tags)
 
 @accounts.get_relations.implement
 def get_relations(user_ids: Collection[int], *, viewer_id: int) -> dict[int, accounts.Relation]:
-    # The version is read first, so that it is never newer than the relations.
-    version = selectors.find_follows_version(viewer_id)
-    if version is None:
-        viewer_id = 0  # the account is deleted, so ignore any follows not yet removed
-    relations = selectors.get_relations(viewer_id, user_ids)
-    return {id: replace(relation, version=version or 0) for id, relation in relations.items()}
+    return selectors.get_versioned_relations(viewer_id, user_ids)
 
 
 @accounts.list_following_ids.implement

@@ -58,7 +58,6 @@ from accounts.selectors.relations.follows import (
     Side,
     as_follow,
     find_followed_tags,
-    find_follows_version,
     get_followed_tags,
     get_follower_ids,
     get_follows,
@@ -75,7 +74,11 @@ from accounts.selectors.relations.lists import (
     list_lists,
     list_members,
 )
-from accounts.selectors.relations.viewer import find_relations, get_relations
+from accounts.selectors.relations.viewer import (
+    find_relations,
+    get_relations,
+    get_versioned_relations,
+)
 from accounts.selectors.search import find_people
 from accounts.selectors.setup import find_setup_steps
 from accounts.selectors.site_pages import get_site_pages, list_rules, render_site_page

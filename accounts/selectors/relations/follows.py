@@ -38,17 +38,6 @@ def as_follow(row: models.Follow) -> Follow:
     )
 
 
-def find_follows_version(user_id: int) -> int | None:
-    """Returns the version of the user's follows, or None if the account does not exist.
-
-    Read the version before the follows, so that it is never newer than the follows that were read.
-    """
-    rows = fetch(
-        "accounts", "SELECT follows_version FROM accounts_user WHERE id = %(id)s", id=user_id
-    )
-    return int(rows[0][0]) if rows else None
-
-
 def get_follows(
     user_id: int,
     *,

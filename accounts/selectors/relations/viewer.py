@@ -1,6 +1,7 @@
 """Reads the relations between a viewer and other users."""
 
 from collections.abc import Collection
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import cache, lru_cache
 from itertools import compress
@@ -133,6 +134,7 @@ _FOLLOWING_INDEX, _REQUESTED_INDEX = map(_FLAGS.index, _FACTS_WITH_CHOICES)
 @cache
 def _viewer_relations_sql(with_domains: bool) -> str:
     columns = [
+        "(SELECT follows_version FROM accounts_user WHERE id = %(viewer_id)s)",
         *(_lookup_sql(fact, name) for fact in _MUTES for name in ("until", "hides_notifications")),
         *_SQL_BY_FLAG.values(),
         *(_SQL_BY_DOMAIN_FLAG.values() if with_domains else ()),
@@ -143,12 +145,31 @@ def _viewer_relations_sql(with_domains: bool) -> str:
 
 def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relation]:
     """Returns one relation per id, unknown ids included, in one query."""
+    return _read_relations(viewer_id, user_ids)[0]
+
+
+def get_versioned_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relation]:
+    """Works like `get_relations`, and adds the version of the viewer's follows.
+
+    A deleted account has no relations, although its follows may not have been removed yet.
+    """
+    relations, version = _read_relations(viewer_id, user_ids)
+    if version is None:
+        return dict.fromkeys(user_ids, Relation())
+    versioned = {relation: replace(relation, version=version) for relation in {*relations.values()}}
+    return {id: versioned[relation] for id, relation in relations.items()}
+
+
+def _read_relations(
+    viewer_id: int, user_ids: Collection[int]
+) -> tuple[dict[int, Relation], int | None]:
+    """Also returns the version of the viewer's follows, or None if the account does not exist."""
     if not user_ids:
-        return {}
+        return {}, None
     relations = {}
     statement = _viewer_relations_sql(has_remote_people())
     rows = fetch("accounts", statement, viewer_id=viewer_id, ids=list(user_ids))
-    for id, until, hides_notifications, their_until, they_hide_notifications, *flags in rows:
+    for id, _, until, hides_notifications, their_until, they_hide_notifications, *flags in rows:
         fields: dict[str, Any] = dict.fromkeys(compress(_FLAGS, flags), True)
         if bits := flags[_FOLLOWING_INDEX] or flags[_REQUESTED_INDEX]:
             fields |= _read_choices(bits)
@@ -157,7 +178,7 @@ def get_relations(viewer_id: int, user_ids: Collection[int]) -> dict[int, Relati
         if they_hide_notifications is not None:
             fields |= _fields("muted_by", their_until, they_hide_notifications)
         relations[id] = _relation_of(**fields)
-    return relations
+    return relations, rows[0][1]
 
 
 def find_relations(pairs: Collection[Pair], *, facts: Collection[str] = ()) -> dict[Pair, Relation]:
