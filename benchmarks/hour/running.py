@@ -106,7 +106,7 @@ def _run_caddy(installation: Installation) -> Iterator[tuple[str, Process]]:
         raise NotReady(str(error)) from None
     folder, port = installation.folder, ports.find_free()
     url, upstream = f"http://127.0.0.1:{port}", installation.url.removeprefix("http://")
-    text = render_caddyfile([url], upstream, restart="")
+    text = render_caddyfile([url], upstream, restart="", root=folder / "data")
     (folder / "Caddyfile").write_text(text.replace("{\n", "{\n\tdefault_bind 127.0.0.1\n", 1))
     arguments = ("run", "--config", str(folder / "Caddyfile"))
     caddy = Process(folder / "caddy.log", *arguments, program=[str(program)], HOME=str(folder))

@@ -1,5 +1,6 @@
 """A site on one server behind Caddy, nginx and HAProxy."""
 
+import gzip
 import json
 import re
 import socket
@@ -23,6 +24,7 @@ from tests.support.servers import site_proxies
 from tests.support.servers.serving import FAST_SIGNUP_ENV, Server, start
 from tests.support.visitors.app_session import run_app_session
 from tests.support.visitors.uploading import BEFORE_FILE, CONTENT_TYPE, noise
+from twitter_project.installing.system_files import render_caddyfile
 
 pytestmark = pytest.mark.slow
 
@@ -215,6 +217,35 @@ def test_pages_are_compressed(address: str) -> None:
     page = httpx.get(f"{address}/login", headers=BROWSER | {"Accept-Encoding": "gzip"}, timeout=30)
 
     assert (page.status_code, page.headers["Content-Encoding"]) == (200, "gzip")
+
+
+@pytest.mark.parametrize("program", ["caddy", pytest.param("new-caddy", marks=LONG)])
+def test_caddy_sends_hashed_scripts_itself_and_leaves_the_rest_to_the_site(
+    tmp_path: Path, program: str
+) -> None:
+    root, port, hashed = tmp_path / "a root", ports.find_free(), "static/web.0123456789ab"
+    for name in (f"{hashed}/app.js", f"{hashed}/rules.json", "static/web/app.js", "secret.js"):
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        (root / name).write_text("text")
+    (root / hashed / "app.js.gz").write_bytes(gzip.compress(b"text"))
+    no_site = f"127.0.0.1:{ports.find_free()}"
+    caddyfile = render_caddyfile([f"http://:{port}"], no_site, restart="", root=root)
+
+    with (
+        site_proxies.run_caddy(
+            tmp_path, caddyfile, port, https_port=ports.find_free(), program=program
+        ),
+        httpx.Client(base_url=f"http://127.0.0.1:{port}") as client,
+    ):
+        script = client.get(f"/{hashed}/app.js", headers={"Accept-Encoding": "gzip"})
+        others = [f"{hashed}/lost.js", f"{hashed}/rules.json", "static/web/app.js", "secret.js"]
+        others.append(f"{hashed}/%2e%2e/%2e%2e/secret.js")
+        statuses = {client.get(f"/{path}").status_code for path in others}
+
+    assert (script.text, script.headers["Content-Encoding"]) == ("text", "gzip")
+    assert script.headers["Content-Type"].startswith("text/javascript")
+    assert script.headers["Cache-Control"] == "max-age=31536000, public, immutable"
+    assert statuses == {503}
 
 
 def test_haproxy_never_takes_the_only_server_out_of_rotation() -> None:

@@ -10,6 +10,8 @@ from string import Template
 BACKUP_FOLDER = Path("/var/backups/microblog")
 _TEMPLATE_FOLDER = Path(__file__).parent / "files"
 _UNITS = ("microblog.service", "microblog-backup.service", "microblog-backup.timer")
+# Caddy's unit sees the static files in the subfolder `static` of this folder.
+_CADDY_ROOT = Path("/run/microblog-caddy")
 _HOMES = ("/home", "/root", "/run/user")  # ProtectHome=yes hides these
 
 
@@ -44,14 +46,28 @@ def render(installation: Installation) -> dict[str, str]:
     }
     files = {f"systemd/system/{unit}": _fill_template(unit, values) for unit in _UNITS}
     upstream = f"127.0.0.1:{installation.port}"
-    caddyfile = render_caddyfile(installation.domains, upstream, restart="systemctl restart caddy")
-    return files | {"caddy/Caddyfile": caddyfile}
+    caddyfile = render_caddyfile(
+        installation.domains, upstream, restart="systemctl restart caddy", root=_CADDY_ROOT
+    )
+    mount = f"-{_join(installation.static_files)}:{_CADDY_ROOT / 'static'}"
+    return files | {
+        "caddy/Caddyfile": caddyfile,
+        "systemd/system/caddy.service.d/microblog.conf": _fill_template(
+            "caddy-static.conf", {"mount": mount}
+        ),
+    }
 
 
-def render_caddyfile(domains: Sequence[str], upstream: str, *, restart: str) -> str:
-    """`upstream` is the site's host and port, and `restart` is the command that restarts Caddy."""
+def render_caddyfile(
+    domains: Sequence[str], upstream: str, *, restart: str, root: Path | None = None
+) -> str:
+    """`upstream` is the site's host and port, and `restart` is the command that restarts Caddy.
+
+    With `root`, Caddy itself sends the scripts and styles from that folder's subfolder `static`.
+    """
+    static = "\n" + _fill_template("Caddyfile.static", {"root": str(root)}) if root else ""
     values = {"domains": ", ".join(domains), "upstream": upstream, "restart": restart}
-    return _fill_template("Caddyfile", values)
+    return _fill_template("Caddyfile", values | {"static": static})
 
 
 def find_default_backups(env_file: Path) -> Path | None:
