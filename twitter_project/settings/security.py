@@ -10,7 +10,7 @@ from .environment import env
 AUTH_USER_MODEL = "accounts.User"
 AUTH_PASSWORD_VALIDATORS: list[dict[str, Any]] = [{"NAME": "accounts.passwords.LengthValidator"}]
 PASSWORD_HASHERS = [
-    "django.contrib.auth.hashers.BCryptSHA256PasswordHasher",  # 12 rounds
+    "accounts.hashers.LowPriorityBCrypt",  # 12 rounds
 ]
 MAX_FOLLOWING: int = env.int("MAX_FOLLOWING", 7500)  # lowering it keeps existing follows
 REQUIRE_CONFIRMED_EMAIL: bool = env.bool("REQUIRE_CONFIRMED_EMAIL", False)  # before posting
