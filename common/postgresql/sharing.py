@@ -1,6 +1,6 @@
 """Lets the threads of a site on one server share a few connections.
 
-Django gives each thread a connection, and such a site has up to 90 threads. With sharing, a thread
+Django gives each thread a connection, and such a site has up to 200 threads. With sharing, a thread
 borrows a connection for one cursor or one transaction. So it holds none while it sleeps, or while
 it waits for a mail server or an upload. docs/decisions/connections.md has the alternatives.
 """

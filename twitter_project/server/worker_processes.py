@@ -19,6 +19,7 @@ from granian.log import LogLevels
 from granian.server.mp import WorkerProcess
 
 from common import lifecycle
+from common.postgresql import pool
 from common.stop_signals import STOP_SIGNALS, call_on_stop_signal
 from twitter_project import gc_tuning
 from twitter_project.server.header_limit import limit_headers
@@ -121,6 +122,8 @@ def _load_application(threads: int | None) -> Callable[..., Any]:
     application: Callable[..., Any] = import_string(_WSGI)
     if threads is None:
         return limit_headers(application)
+    if "media" in settings.SERVICES:  # its many threads for uploads cannot each keep a connection
+        pool.turn_on(*settings.DATABASES)
     handler: Callable[..., Any] = import_string(_ASGI_HANDLER)(application, threads)
     return handler
 
