@@ -46,7 +46,7 @@ _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": 
     body=serializers.UploadBody,
     response=serializers.MediaAnswer,
     returns=responses.UploadResponse,
-    extra_seconds=limits.DECODER_WAIT_SECONDS + limits.DECODER_IMAGE_SECONDS,
+    extra_seconds=limits.UPLOAD_WAIT_SECONDS + limits.DECODER_IMAGE_SECONDS,
     is_unfinished=lambda response: response["media"]["state"] == State.PROCESSING,
     request_example={"file": "(the bytes of a photo)", "alt": _PHOTO.alt},
     response_example=_EXAMPLE,
@@ -66,7 +66,13 @@ def upload(
     until it is ready. An upload that no tweet or profile uses is deleted after a day.
     """
     media = uploading.upload(
-        file, user_id=caller.viewer_id, alt=alt, purpose=purpose, crop=crop, key=idempotency_key
+        file,
+        user_id=caller.viewer_id,
+        alt=alt,
+        purpose=purpose,
+        crop=crop,
+        key=idempotency_key,
+        wait_seconds=limits.UPLOAD_WAIT_SECONDS,
     )
     return _serialize_upload(media)
 

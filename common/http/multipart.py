@@ -42,6 +42,7 @@ MAX_BYTES = limits.MAX_VIDEO_BYTES + _MAX_FIELD_BYTES
 _lock = Lock()
 _senders: list[int] = []  # a user id for each upload that this process is receiving
 _archive_bytes: dict[int, int] = {}  # the size of each arriving archive, by sender
+_reserved_bytes: dict[int, int] = {}  # the size of each other upload, by the id of its environment
 
 
 def takes_files[View: Callable[..., Any]](
@@ -113,7 +114,10 @@ def admit_upload(request: HttpRequest, sender_id: int | None) -> Iterator[None]:
     size, max_bytes = _declared_length(request), find_max_bytes(request.path_info)
     if size > max_bytes:
         raise _too_large(max_bytes)
-    with _upload_slot(sender_id) as sender, _reserve_archive_space(size, sender):
+    with (
+        _upload_slot(sender_id) as sender,
+        _reserve_archive_space(size, sender) if size > MAX_BYTES else _reserve_space(request, size),
+    ):
         yield
 
 
@@ -169,8 +173,7 @@ def _upload_slot(sender_id: int | None) -> Iterator[int]:
                 % {"limit": max_uploads}
             )
         if not transfers.begin():
-            UPLOADS_REFUSED.inc()
-            raise TooMany(_("too many uploads at once: try again in a moment"))
+            raise _report_too_many()
         _senders.append(sender_id)
     try:
         yield sender_id
@@ -180,6 +183,31 @@ def _upload_slot(sender_id: int | None) -> Iterator[int]:
             _senders.remove(sender_id)
 
 
+def _report_too_many() -> TooMany:
+    UPLOADS_REFUSED.inc()
+    return TooMany(_("too many uploads at once: try again in a moment"))
+
+
+@contextmanager
+def _reserve_space(request: HttpRequest, size: int) -> Iterator[None]:
+    """Limits the total size of the uploads that are arriving."""
+    try:
+        _update_reservation(request, size)
+        yield
+    finally:
+        with _lock:
+            _reserved_bytes.pop(id(request.META), None)
+
+
+def _update_reservation(request: HttpRequest, size: int) -> None:
+    key = id(request.META)  # DRF's request shares it with Django's
+    with _lock:
+        other_bytes = sum(_reserved_bytes.values()) - _reserved_bytes.get(key, 0)
+        if other_bytes + size > limits.MAX_ARRIVING_BYTES:
+            raise _report_too_many()
+        _reserved_bytes[key] = size
+
+
 @contextmanager
 def _reserve_archive_space(size: int, sender_id: int) -> Iterator[None]:
     """Limits the number of concurrent archive uploads, and checks that the disk has room.
@@ -187,9 +215,6 @@ def _reserve_archive_space(size: int, sender_id: int) -> Iterator[None]:
     These uploads can take hours, and must neither fill the disk nor take all threads from other
     uploads.
     """
-    if size <= MAX_BYTES:
-        yield
-        return
     with _lock:
         if sender_id in _archive_bytes or len(_archive_bytes) >= limits.MAX_ARRIVING_ARCHIVES:
             raise TooMany(_("another large file is arriving: try again later"), retry_after=60)
@@ -249,7 +274,7 @@ class _CheckedBody:
     """
 
     def __init__(self, request: HttpRequest, stream: IO[bytes] | HttpRequest) -> None:
-        self._path = request.path_info
+        self._request = request
         self._stream = stream
         self._declared_bytes = _declared_length(request)
         self._received_bytes = 0
@@ -262,9 +287,11 @@ class _CheckedBody:
             raise Malformed(_("the upload was interrupted: try again")) from None
         self._received_bytes += len(chunk)
         if self._received_bytes > max(self._declared_bytes, MAX_BYTES):
-            if find_max_bytes(self._path) > MAX_BYTES:
+            if find_max_bytes(self._request.path_info) > MAX_BYTES:
                 raise _too_large(MAX_BYTES, lacks_length=True)
             raise _too_large(MAX_BYTES)
+        if not self._declared_bytes and id(self._request.META) in _reserved_bytes:
+            _update_reservation(self._request, self._received_bytes)
         if not chunk and self._received_bytes < self._declared_bytes:
             raise Malformed(_("the upload was interrupted: try again"))
         allowed_seconds = self._received_bytes / limits.MIN_UPLOAD_BYTES_PER_SECOND

@@ -36,16 +36,21 @@ VIDEO_BITS_PER_SECOND = 4_000_000
 
 # The number of child processes that decode media, in each process that accepts uploads.
 DECODERS = 2
-DECODER_WAIT_SECONDS = 8  # how long an upload waits for a free decoder
+DECODER_WAIT_SECONDS = 8  # how long background work waits for a free decoder
+# A person's upload waits longer, because apps do not repeat it. With the wait for a thread, that is
+# less than the `timeout server` of uploads in deploy/stack/haproxy.cfg.
+UPLOAD_WAIT_SECONDS = 60
 DECODER_THREADS = 4  # per codec; each thread takes memory
 DECODER_BYTES = 1536 * MEGABYTE
 DECODER_START_SECONDS = 20
 DECODER_IMAGE_SECONDS = 20
 DECODER_VIDEO_SECONDS = 1200
 
-# Uploads that one process receives at once, and how many of them may be one person's.
-MAX_ARRIVING_UPLOADS = 12
-MAX_ARRIVING_PER_PERSON = 4
+# Uploads that one process receives at once, and how many of them may be one person's. Each has a
+# thread, which mostly sleeps. Apps send all images of a tweet at once.
+MAX_ARRIVING_UPLOADS = 120
+MAX_ARRIVING_PER_PERSON = MAX_PER_TWEET
+MAX_ARRIVING_BYTES = 3000 * MEGABYTE  # in their temporary files, without archives
 MAX_ARRIVING_ARCHIVES = 4  # uploads larger than any video; at most one per person
 # After the grace period, an upload must maintain this average speed.
 MIN_UPLOAD_BYTES_PER_SECOND = 4 * 1024

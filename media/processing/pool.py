@@ -48,13 +48,20 @@ _TOO_BUSY_MESSAGE = gettext_noop(
 
 
 def process(
-    source: Path, folder: Path, *, purpose: str = "tweet", crop: Crop | None = None
+    source: Path,
+    folder: Path,
+    *,
+    purpose: str = "tweet",
+    crop: Crop | None = None,
+    wait_seconds: float | None = None,
 ) -> Processed | Pending:
     """Converts an image into files in `folder`, or checks a video. Raises Refused or Busy.
 
     Only a tweet's file may be a video or an animation. Only avatars and headers use `crop`.
+    `wait_seconds` replaces the usual limit on the wait for a free decoder.
     """
-    response = _run_quick_job({"task": "process", "purpose": purpose, "crop": crop}, source, folder)
+    job = {"task": "process", "purpose": purpose, "crop": crop}
+    response = _run_quick_job(job, source, folder, wait_seconds=wait_seconds)
     return Pending(**response) if response.keys() == {"kind"} else _result(response, folder)
 
 
@@ -190,9 +197,14 @@ def _run_page_job(job: dict[str, Any], source: Path, folder: Path) -> Page:
 
 
 def _run_quick_job(
-    job: dict[str, Any], source: Path, folder: Path, seconds: float | None = None
+    job: dict[str, Any],
+    source: Path,
+    folder: Path,
+    seconds: float | None = None,
+    *,
+    wait_seconds: float | None = None,
 ) -> dict[str, Any]:
-    if not _slots.acquire(timeout=limits.DECODER_WAIT_SECONDS):
+    if not _slots.acquire(timeout=wait_seconds or limits.DECODER_WAIT_SECONDS):
         raise Busy(gettext_noop("too many pictures are being processed; try again in a moment"))
     try:
         decoder = _take_decoder()

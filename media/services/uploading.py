@@ -47,11 +47,13 @@ def upload(
     crop: str | None = None,
     key: str | None = None,
     remote_kinds: Collection[str] = (),
+    wait_seconds: float | None = None,
 ) -> Media:
     """Processes the file that is stored under `upload_key`, and returns its row.
 
     A repeated idempotency `key` returns the earlier upload. For the file of a remote post,
-    `remote_kinds` has the permitted kinds, and any other raises `UnwantedKind`.
+    `remote_kinds` has the permitted kinds, and any other raises `UnwantedKind`. `wait_seconds`
+    replaces the usual limit on the wait for a free decoder.
     """
     box = _read_crop(crop, purpose) if crop else None
     new_media = Media(user_id=user_id, purpose=purpose, alt=alt, state=State.PROCESSING)
@@ -66,7 +68,10 @@ def upload(
         if media is None:
             check_file(new_media.upload_digest, user_id=user_id)
             _check_quotas(new_media)  # fails early; `_insert` checks again under a lock
-            result = _process(source, folder, purpose, box)
+            with refusing_as("file"):
+                result = processing.process(
+                    source, folder, purpose=purpose, crop=box, wait_seconds=wait_seconds
+                )
             if remote_kinds and result.kind not in remote_kinds:
                 raise UnwantedKind(result.kind)
             new_media.kind = result.kind
@@ -115,13 +120,6 @@ def _find_repeated(new_media: Media, key: str | None) -> Media | None:
     if earlier_upload and earlier_upload.request_hash != new_media.request_hash:
         raise reused_key()
     return earlier_upload
-
-
-def _process(
-    source: Path, folder: Path, purpose: str, crop: processing.Crop | None
-) -> processing.Processed | processing.Pending:
-    with refusing_as("file"):
-        return processing.process(source, folder, purpose=purpose, crop=crop)
 
 
 def _create(

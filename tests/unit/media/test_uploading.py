@@ -73,6 +73,16 @@ def test_parallel_requests_with_one_key_make_one_upload(alice: User, sign_in: Si
     assert len(stored_keys()) == 2
 
 
+@pytest.mark.django_db(transaction=True)
+def test_uploads_wait_for_a_decoder_longer_than_background_work(
+    alice: User, sign_in: SignIn, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(limits, "DECODER_WAIT_SECONDS", 0)
+    stop_idle_decoders()  # a decoder takes long to start, so the uploads meet
+    responses = run_concurrently([partial(send_file, sign_in(alice)) for _ in range(6)])
+    assert [response.status_code for response in responses] == [200] * 6
+
+
 @pytest.mark.parametrize(
     ("used", "status"), [(limits.QUOTA_DAILY_BYTES, 429), (limits.QUOTA_BYTES, 422)]
 )

@@ -4,7 +4,7 @@ import { pageHeaders, reloadIfOutdated } from "./requests.js";
 
 const UPLOAD_URL = "/compose/media";
 const TEMPORARY_STATUSES = [0, 429, 502, 503, 504]; // 0: no connection
-const MAX_TRIES = 6;
+const MAX_TRIES = 35; // ten minutes
 const MAX_BACKOFF_SECONDS = 60; // a longer Retry-After is shown as an error
 const REASONS_BY_STATUS = {
   0: gettext("You seem to be offline."),
@@ -71,7 +71,7 @@ export class Upload extends EventTarget {
       const { status, response } = xhr;
       if (this.state === "removed") return;
       if (response?.media) return this.#accept(response.media);
-      const seconds = Math.max(Number(xhr.getResponseHeader("Retry-After")) || 0, 2 ** (tries - 1));
+      const seconds = Math.max(Number(xhr.getResponseHeader("Retry-After")) || 0, tries);
       if (!TEMPORARY_STATUSES.includes(status) || tries === MAX_TRIES || seconds > MAX_BACKOFF_SECONDS) {
         const reason = readReason(xhr, gettext("The upload failed."));
         return this.fail(REASONS_BY_STATUS[status] || reason, ![404, 413, 422].includes(status));

@@ -86,3 +86,21 @@ def test_an_archive_arrives_alone_and_needs_room(monkeypatch: pytest.MonkeyPatch
     monkeypatch.setattr(uploads, "_SPARE_BYTES", 2**60)
     with pytest.raises(Invalid, match="free space"), receive_multipart(third, 1):
         pass
+
+
+@pytest.mark.parametrize("has_length", [True, False])
+def test_arriving_uploads_have_a_total_size(
+    monkeypatch: pytest.MonkeyPatch, has_length: bool
+) -> None:
+    monkeypatch.setattr(media, "MAX_ARRIVING_BYTES", 2 * len(BODY) - 1)
+    first, second, third = (arriving(BODY) for _ in range(3))
+    if not has_length:
+        for request in (first, second, third):
+            request.META[multipart.LENGTH_IS_UNKNOWN] = True
+
+    with receive_multipart(first, 1), pytest.raises(TooMany), receive_multipart(second, 2):
+        pass
+    with receive_multipart(third, 2):
+        assert third.FILES["file"].size == 100_000
+    first.close()
+    third.close()
