@@ -47,9 +47,15 @@ RPC_RESPONSES = Histogram(
     buckets=_LATENCY_BUCKETS,
 )
 
+REQUESTS_REFUSED = Counter(
+    "microblog_requests_refused_total", "Requests that got 503 from a busy process", ["queue"]
+)
+REQUESTS_ABANDONED = Counter(
+    "microblog_requests_abandoned_total", "Reads whose client left while they waited for a thread"
+)
 UPLOADED_BYTES = Counter("microblog_uploaded_bytes_total", "Bytes that uploads brought")
 UPLOADS_REFUSED = Counter(
-    "microblog_uploads_refused_total", "Uploads that got 429 because no thread was free for them"
+    "microblog_uploads_refused_total", "Uploads that got 429 because no thread or space was free"
 )
 STORAGE_FAILURES = Counter(
     "microblog_storage_failures_total", "Files that the storage failed to take or to give"

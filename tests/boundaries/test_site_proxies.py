@@ -167,19 +167,19 @@ def test_slow_uploads_are_limited_and_take_no_thread_of_others(address: str) -> 
     with ExitStack() as stack:
 
         def is_refused_beside_more_uploads() -> bool:
-            """Dora's upload may take a place before one of these, so each try begins new ones."""
-            begin_uploads()
+            """Her upload may take a place before one of these, so each try begins new ones."""
+            begin_uploads(dora)
             return upload(address, dora, bytes(200_000)).status_code == 429
 
-        def begin_uploads() -> None:
-            headers = {"Host": "localhost", "Content-Type": CONTENT_TYPE, **register(address)}
+        def begin_uploads(person: dict[str, str]) -> None:
+            headers = {"Host": "localhost", "Content-Type": CONTENT_TYPE, **person}
             lines = "".join(f"{name}: {value}\r\n" for name, value in headers.items())
             head = f"POST /media HTTP/1.1\r\n{lines}Content-Length: 9000000\r\n\r\n".encode()
             for _ in range(each):
                 send(stack, address, head + BEFORE_FILE + noise())
 
-        for _ in range(limits.MAX_ARRIVING_UPLOADS // each - 1):
-            begin_uploads()
+        for _ in range(limits.MAX_ARRIVING_UPLOADS // each - 2):
+            begin_uploads(register(address))
         wait_until(is_refused_beside_more_uploads, 30)
         posted = httpx.post(f"{address}/tweet", json={"content": "Hi"}, headers=dora, timeout=30)
 

@@ -2,6 +2,7 @@
 
 import os
 import re
+import socket
 import sqlite3
 import subprocess
 import sys
@@ -9,6 +10,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from itertools import chain, repeat
 from pathlib import Path
+from select import select
 from zipfile import ZipFile
 
 import httpx
@@ -122,16 +124,25 @@ def test_slow_uploads_are_limited_and_take_no_thread_of_others(
 ) -> None:
     each = limits.MAX_ARRIVING_PER_PERSON
     with ExitStack() as stack:
-        for _ in range(limits.MAX_ARRIVING_UPLOADS // each):
+
+        def begin(person: Headers) -> socket.socket:
+            return stack.enter_context(
+                begin_upload(server.address, "/media", person, limits.MEGABYTE)
+            )
+
+        person = register(server.address)
+        assert [read_status(begin(person)) for _ in range(each + 1)] == [100] * each + [429]
+        for _ in range(limits.MAX_ARRIVING_UPLOADS // each - 1):
             person = register(server.address)
-            for status in [100] * each + [429]:
-                client = begin_upload(server.address, "/media", person, limits.MEGABYTE)
-                assert read_status(stack.enter_context(client)) == status
+            clients = [begin(person) for _ in range(each)]
+            assert {read_status(client) for client in clients} == {100}
 
-        refused = upload(server.address, dora, noise())
+        waiting = begin(dora)
         posted = httpx.post(f"{server.address}/tweet", json={"content": "Hi"}, headers=dora)
+        assert select([waiting], [], [], 0)[0] == []
+        clients[0].close()
+        assert read_status(waiting) == 100
 
-    assert (refused.status_code, refused.headers["Retry-After"]) == (429, "1")
     assert posted.status_code == 200
     wait_until(lambda: upload(server.address, person, noise()).status_code == 200)
     assert list(server.data.glob("media/uploads/*")) == []

@@ -24,7 +24,7 @@ def not_found(request: HttpRequest, exception: Exception | None = None) -> HttpR
     """
     page = f"/{request.path_info.strip('/')}"
     match = is_valid_path(page) if page != request.path_info else None
-    if match and (_is_browser(request) or match.func.__module__.startswith("web.")):
+    if match and (is_browser(request) or match.func.__module__.startswith("web.")):
         query = request.GET.urlencode()
         return HttpResponseRedirect(escape_uri_path(page) + (f"?{query}" if query else ""))
     message = gettext_noop("there is no such page")
@@ -60,7 +60,7 @@ def _respond(
     error_class: type[errors.ServiceError],
     message: str,
 ) -> HttpResponseBase:
-    if not _is_browser(request):
+    if not is_browser(request):
         return json_response
 
     def render(page_request: HttpRequest) -> HttpResponse:
@@ -73,5 +73,5 @@ def _respond(
     return response
 
 
-def _is_browser(request: HttpRequest) -> bool:
+def is_browser(request: HttpRequest) -> bool:
     return request.get_preferred_type(["application/json", "text/html"]) == "text/html"

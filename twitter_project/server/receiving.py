@@ -1,11 +1,33 @@
 """Receives the body of a request from the event loop, for the WSGI application."""
 
 import asyncio
+import re
 from io import BytesIO, RawIOBase
 from typing import Any
 
 from twitter_project.server import request_bodies
 from twitter_project.server.interfaces import STALLED_SECONDS, Receive, Scope
+
+# An empty file field has an empty name.
+_FILE_PATTERN = re.compile(rb'filename\*?=(?!"")')
+# These are the spellings of a URL-encoded form, of JSON and of a multipart form. They escape `=`
+# and `"` in a value, or need a line break, so a text about passwords does not match.
+_PASSWORD_PATTERNS = (
+    re.compile(rb"(?:^|&)\w{0,20}password\d?=[^&]"),
+    re.compile(rb'"\w{0,20}password\d?"(?:\s{0,8}:\s{0,8}"[^"]|\r\n)'),
+)
+
+
+def has_file(body: bytes) -> bool:
+    return _FILE_PATTERN.search(body) is not None
+
+
+def has_password(body: bytes) -> bool:
+    """Returns whether a body or a query has a password, which the view will probably hash.
+
+    The field's name decides, so no route can be forgotten. A wrong result only picks another queue.
+    """
+    return b"password" in body and any(pattern.search(body) for pattern in _PASSWORD_PATTERNS)
 
 
 def is_upload(scope: Scope) -> bool:

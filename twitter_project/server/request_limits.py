@@ -9,7 +9,11 @@ from common.http.throttling import Verdict, client_address, count_file, count_ip
 from twitter_project.server import errors, request_bodies
 from twitter_project.server.routes import Handler
 
-_FILE_PREFIXES = (settings.STATIC_URL, f"/{file_urls.ROUTE}")
+# A page loads dozens of scripts, styles and images from these paths.
+FILE_PREFIXES = (
+    *(settings.STATIC_URL, f"/{file_urls.ROUTE}"),
+    *("/avatars/", "/jsi18n/", "/about/site.css", "/about/images/"),
+)
 
 
 def apply_limits(request: HttpRequest, get_response: Handler) -> HttpResponseBase:
@@ -27,7 +31,7 @@ def apply_limits(request: HttpRequest, get_response: Handler) -> HttpResponseBas
 
 def _count(request: HttpRequest) -> Verdict | None:
     """Counts files apart from other requests, because one page loads dozens of them."""
-    if request.method == "GET" and request.path_info.startswith(_FILE_PREFIXES):
+    if request.method == "GET" and request.path_info.startswith(FILE_PREFIXES):
         return count_file(client_address(request))
     return count_ip_address("address", client_address(request))
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from contextlib import aclosing
 from typing import Any
 
-from twitter_project.server.interfaces import STALLED_SECONDS, Headers, Receive, Send
+from twitter_project.server.interfaces import STALLED_SECONDS, Headers, Receive, Response, Send
 from twitter_project.server.thread_pool import ThreadPool
 
 # A thread reads this much of a file in one turn. That covers static files and most previews, and
@@ -68,7 +68,19 @@ async def send_head(status: int, headers: Headers, send: Send) -> None:
     await send({"type": "http.response.start", "status": status, "headers": encoded})
 
 
-async def send_file(reader: FileReader, pool: ThreadPool, receive: Receive, send: Send) -> None:
+async def send_response(response: Response, pool: ThreadPool, receive: Receive, send: Send) -> None:
+    """Sends any response. `pool` reads the further batches of a large file."""
+    status, headers, content = response
+    await send_head(status, headers, send)
+    if isinstance(content, list):
+        await send({"type": "http.response.body", "body": b"".join(content)})
+    elif isinstance(content, FileReader):
+        await _send_file(content, pool, receive, send)
+    else:
+        await _send_until_disconnected(content, receive, send)
+
+
+async def _send_file(reader: FileReader, pool: ThreadPool, receive: Receive, send: Send) -> None:
     disconnect = asyncio.create_task(wait_for_disconnect(receive))
     try:
         while not reader.is_closed:
@@ -83,7 +95,7 @@ async def send_file(reader: FileReader, pool: ThreadPool, receive: Receive, send
             await pool.run(reader.close)
 
 
-async def send_until_disconnected(response: Any, receive: Receive, send: Send) -> None:
+async def _send_until_disconnected(response: Any, receive: Receive, send: Send) -> None:
     """Sends the chunks of an asynchronous stream, without a thread."""
 
     async def send_all() -> None:

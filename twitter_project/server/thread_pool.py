@@ -1,7 +1,8 @@
 """Threads that run blocking calls for an event loop, at less cost than `run_in_executor`."""
 
 import asyncio
-from collections import deque
+import time
+from collections import OrderedDict
 from collections.abc import Callable
 from contextlib import suppress
 from queue import SimpleQueue
@@ -9,6 +10,9 @@ from threading import Lock, Thread
 from typing import Any
 
 _Call = tuple[asyncio.Future[Any], Callable[..., Any], tuple[Any, ...]]
+
+# The mean duration of a call follows about this many of the latest calls.
+_AVERAGED_CALLS = 64
 
 
 class ThreadPool:
@@ -23,7 +27,24 @@ class ThreadPool:
         self._thread_count = 0
         self._lock = Lock()
         self._idle: list[SimpleQueue[_Call]] = []  # the inboxes of threads without a call
-        self._backlog: deque[_Call] = deque()
+        self._backlog: OrderedDict[asyncio.Future[Any], _Call] = OrderedDict()
+        self._mean_seconds = 0.0
+
+    @property
+    def waiting_count(self) -> int:
+        return len(self._backlog)
+
+    def estimate_wait(self) -> float:
+        """Returns the seconds that the waiting calls will probably take."""
+        return len(self._backlog) * self._mean_seconds / self._size
+
+    def is_waiting(self, future: asyncio.Future[Any]) -> bool:
+        return future in self._backlog
+
+    def withdraw(self, future: asyncio.Future[Any]) -> bool:
+        """Removes a waiting call. Returns False if a thread has already taken it."""
+        with self._lock:
+            return self._backlog.pop(future, None) is not None
 
     def run[T](self, function: Callable[..., T], *arguments: Any) -> asyncio.Future[T]:
         """Schedules a call. Calls begin in order, unless they are cancelled while they wait."""
@@ -35,7 +56,7 @@ class ThreadPool:
             elif self._thread_count < self._size:
                 inbox = self._start_thread()
             else:
-                self._backlog.append(call)
+                self._backlog[future] = call
                 return future
         inbox.put(call)
         return future
@@ -53,15 +74,17 @@ class ThreadPool:
 
     def _run_next(self, inbox: SimpleQueue[_Call]) -> None:
         future, function, arguments = inbox.get()
-        result, error = None, None
+        result, error, started_at = None, None, time.monotonic()
         try:
             if not future.cancelled():
                 result = function(*arguments)
         except BaseException as exception:
             error = exception
+        seconds = time.monotonic() - started_at
         with self._lock:
+            self._mean_seconds += (seconds - self._mean_seconds) / _AVERAGED_CALLS
             if self._backlog:
-                inbox.put(self._backlog.popleft())
+                inbox.put(self._backlog.popitem(last=False)[1])
             else:
                 self._idle.append(inbox)
         # This comes last, so that the event loop seldom wakes up only to wait for the GIL.

@@ -4,36 +4,39 @@ Long-lived connections need an ASGI server, and HTTP is many times faster by WSG
 ASGI handler. So a process that serves both hands its HTTP requests to the WSGI
 application, which reads bodies and streams responses as on a WSGI server.
 
-Uploads and downloads of stored files each have their own pool, so that a hanging storage does not
-block other requests. Except for uploads, a slow client does not occupy a thread.
+Uploads, stored files, passwords and probes each have their own queue and threads. So a hanging
+storage or a crowd that logs in does not block other requests, and a supervisor does not take a busy
+site for a dead one. Except for uploads, a slow client does not occupy a thread.
 """
 
 import asyncio
-import json
 import re
 from contextlib import suppress
+from functools import partial
 from io import BytesIO
 from typing import Any
 
 from django.conf import settings
 
-from common.http.exceptions import RETRY_AFTER_SECONDS, error_body
 from common.limits import media
-from common.observability.metrics import STORAGE_FAILURES
-from twitter_project.server import receiving, sending
+from twitter_project.server import back_soon, receiving, sending
 from twitter_project.server.interfaces import Application, Receive, Response, Scope, Send
-from twitter_project.server.thread_pool import ThreadPool
+from twitter_project.server.request_limits import FILE_PREFIXES
+from twitter_project.server.request_queue import Abandoned, Busy, Kind, RequestQueue
 from twitter_project.server.wsgi_environ import make_environ
 
 # This scope key holds our own server's fast path for sending a response (`http_protocol.py`).
 SEND_WHOLE = "microblog.send_whole"
 
-# Two spare threads can still send a refusal while `MAX_ARRIVING_UPLOADS` uploads are in progress.
-_UPLOAD_THREADS = media.MAX_ARRIVING_UPLOADS + 2
+MAX_WAIT_SECONDS = 10.0
+# Log-ins and uploads come in bursts, and apps do not repeat them. Proxies often wait for a minute.
+_MAX_LONG_WAIT_SECONDS = 50.0
 # Each of these threads may hold a connection to the database.
 _FILE_THREADS = 4
-# Further requests for files get 503 while this many wait for a thread or for the storage.
-MAX_WAITING_FILES = 500
+_PASSWORD_THREADS = 3
+_PROBE_THREADS = 2
+_PROBE_PATHS = ("/health", "/ready")
+_READ_METHODS = ("GET", "HEAD", "OPTIONS")
 # The rest of a refused upload is read and discarded for this long. After each chunk, the upload
 # sleeps under a shared lock, so that hundreds of them cannot starve the event loop.
 _LINGER_SECONDS = 5.0
@@ -43,61 +46,65 @@ _DROP_PAUSE_SECONDS = 0.002
 class ThreadedWSGI:
     def __init__(self, application: Application, threads: int) -> None:
         self._application = application
-        self._pool = ThreadPool(threads, "request")
-        self._upload_pool = ThreadPool(_UPLOAD_THREADS, "upload")
-        self._file_pool = ThreadPool(_FILE_THREADS, "file")
+        short_queue = partial(RequestQueue, max_wait_seconds=MAX_WAIT_SECONDS)
+        long_queue = partial(RequestQueue, max_wait_seconds=_MAX_LONG_WAIT_SECONDS)
+        self._requests = short_queue("request", threads=threads)
+        self._files = short_queue("file", threads=_FILE_THREADS)
+        self._probes = {
+            path: short_queue(path.lstrip("/"), threads=_PROBE_THREADS) for path in _PROBE_PATHS
+        }
+        self._passwords = long_queue("password", threads=_PASSWORD_THREADS)
+        self._uploads = long_queue("upload", threads=media.MAX_ARRIVING_UPLOADS)
         self._file_paths = re.compile(settings.FILE_PATHS)
-        self._waiting_files = 0
         self._drop_lock = asyncio.Lock()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         send_whole = scope.pop(SEND_WHOLE, None)  # removed to break a reference cycle
         length = receiving.content_length(scope)
         is_upload = length != 0 and receiving.is_upload(scope)
-        # A large body is read lazily, so a client that expects `100 Continue` does not send the
-        # file if the view refuses the request.
-        is_large = is_upload and (length is None or length > settings.MAX_BODY_BYTES)
-        body = (
-            receiving.Upload(receive)
-            if is_large
-            else await receiving.read_body(scope["path"], length, receive)
-        )
-        if scope["method"] == "GET" and self._file_paths.search(scope["path"]):
-            pool = self._file_pool
-            status, headers, content = await self._open_file(scope, body)
-        else:
-            pool = self._upload_pool if is_upload else self._pool
-            status, headers, content = await pool.run(self._run, scope, body)
-        if is_large and body.has_more:
-            await self._refuse_upload(Response(status, headers, content), receive, send)
+        if is_upload and (length is None or length > settings.MAX_BODY_BYTES):
+            await self._serve_large_upload(scope, receive, send)
             return
-        if (
+
+        body = await receiving.read_body(scope["path"], length, receive)
+        content = body.getvalue() if isinstance(body, BytesIO) else b""
+        queue, kind = self._choose_queue(scope, content, is_upload=is_upload)
+        try:
+            response = await queue.run(partial(self._run, scope, body), kind, receive)
+        except Abandoned:
+            return
+        except Busy:
+            # A page cannot hold a file, and must not hold a password.
+            response = back_soon.refuse(scope, content if queue is self._requests else b"")
+        if not (
             send_whole
-            and isinstance(content, list)
-            and send_whole(status, headers, b"".join(content))
+            and isinstance(response.content, list)
+            and send_whole(response.status, response.headers, b"".join(response.content))
         ):
-            return
-        await sending.send_head(status, headers, send)
-        if isinstance(content, list):
-            await send({"type": "http.response.body", "body": b"".join(content)})
-        elif isinstance(content, sending.FileReader):
-            await sending.send_file(content, pool, receive, send)
-        else:
-            await sending.send_until_disconnected(content, receive, send)
+            await sending.send_response(response, queue.pool, receive, send)
 
     async def get_response(self, scope: Scope) -> Response:
-        """Returns the response to a request without a body, as soon as a thread is free."""
-        return await self._pool.run(self._run, scope, BytesIO())
-
-    async def _open_file(self, scope: Scope, body: Any) -> Response:
-        if self._waiting_files >= MAX_WAITING_FILES:
-            STORAGE_FAILURES.inc()
-            return _refuse_file()
-        self._waiting_files += 1
+        """Returns the response to a WebSocket's handshake."""
         try:
-            return await self._file_pool.run(self._run, scope, body)
-        finally:
-            self._waiting_files -= 1
+            return await self._requests.run(partial(self._run, scope, BytesIO()), Kind.READ, None)
+        except Busy:
+            return back_soon.refuse(scope)
+
+    def _choose_queue(
+        self, scope: Scope, content: bytes, *, is_upload: bool
+    ) -> tuple[RequestQueue, Kind]:
+        path = scope["path"]
+        if scope["method"] not in _READ_METHODS:
+            if is_upload and receiving.has_file(content):
+                return self._uploads, Kind.WRITE
+            if receiving.has_password(content) or receiving.has_password(scope["query_string"]):
+                return self._passwords, Kind.WRITE
+            return self._requests, Kind.WRITE
+        if path in self._probes:
+            return self._probes[path], Kind.READ
+        if self._file_paths.search(path):
+            return self._files, Kind.FILE
+        return self._requests, Kind.FILE if path.startswith(FILE_PREFIXES) else Kind.READ
 
     def _run(self, scope: Scope, body: Any) -> Response:
         status_and_headers: list[Any] = []
@@ -107,6 +114,21 @@ class ThreadedWSGI:
         )
         status, headers = status_and_headers
         return Response(int(status[:3]), headers, sending.read_first_batch(content))
+
+    async def _serve_large_upload(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Leaves the body unread until the view reads it, so a waiting upload needs no space.
+
+        A client that expects `100 Continue` does not send the file if the view refuses the request.
+        """
+        body = receiving.Upload(receive)
+        try:
+            response = await self._uploads.run(partial(self._run, scope, body), Kind.WRITE, None)
+        except Busy:
+            response = back_soon.refuse(scope)
+        if body.has_more:
+            await self._refuse_upload(response, receive, send)
+        else:
+            await sending.send_response(response, self._uploads.pool, receive, send)
 
     async def _refuse_upload(self, response: Response, receive: Receive, send: Send) -> None:
         """Responds at once, then reads and discards the rest of the body for some seconds.
@@ -121,9 +143,3 @@ class ThreadedWSGI:
                     async with self._drop_lock:
                         await asyncio.sleep(_DROP_PAUSE_SECONDS)
         await send({"type": "http.response.body"})
-
-
-def _refuse_file() -> Response:
-    body = json.dumps(error_body("unavailable", "too many files are being read: try again"))
-    headers = [("Content-Type", "application/json"), ("Retry-After", str(RETRY_AFTER_SECONDS))]
-    return Response(503, headers, [body.encode()])

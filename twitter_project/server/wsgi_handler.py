@@ -13,7 +13,7 @@ from twitter_project.server.forwarded import trust_forwarded
 from twitter_project.server.route_index import resolve
 
 
-def _read_headers(environ: dict[str, Any]) -> WSGIRequest:
+def read_headers(environ: dict[str, Any]) -> WSGIRequest:
     """Builds Django's request from corrected headers, and drops an unreadable Content-Type.
 
     The constructor raises for an unknown charset, and Django's handler calls it outside its own
@@ -29,7 +29,7 @@ def _read_headers(environ: dict[str, Any]) -> WSGIRequest:
 
 
 class Handler(WSGIHandler):
-    request_class = staticmethod(_read_headers)  # type: ignore[assignment]
+    request_class = staticmethod(read_headers)  # type: ignore[assignment]
 
     def resolve_request(self, request: HttpRequest) -> ResolverMatch:
         request.resolver_match = resolve(get_resolver(), request.path_info)

@@ -1,10 +1,7 @@
 """Requests that wait for the storage leave threads to the others."""
 
-import asyncio
 from collections.abc import Callable
 from contextlib import ExitStack
-from threading import Event
-from typing import Any
 
 import pytest
 from django.core.exceptions import ImproperlyConfigured
@@ -16,19 +13,9 @@ from common.file_urls import ROUTE
 from common.resilience import thread_slots
 from common.storage import storage_threads
 from common.storage.uploads import storage_access
+from tests.support.servers.queues import Site, play
 from tests.support.settings import read_settings
-from twitter_project.server.threaded_wsgi import MAX_WAITING_FILES, ThreadedWSGI
-
-
-async def get(server: ThreadedWSGI, path: str) -> int:
-    sent: list[dict[str, Any]] = []
-
-    async def send(message: dict[str, Any]) -> None:
-        sent.append(message)
-
-    scope = {"method": "GET", "path": path, "query_string": b"", "headers": []}
-    await server(scope | {"http_version": "1.1", "scheme": "http"}, asyncio.Queue().get, send)
-    return sent[0]["status"]
+from twitter_project.server.request_queue import MAX_WAITING
 
 
 @pytest.mark.parametrize(
@@ -41,25 +28,14 @@ async def get(server: ThreadedWSGI, path: str) -> int:
     ],
 )
 def test_a_page_is_answered_while_files_wait(find_path: Callable[[], str]) -> None:
-    storage_answers = Event()
+    async def story(site: Site) -> None:
+        files = [site.ask(f"GET {find_path()}?hold") for _ in range(MAX_WAITING + 10)]
+        assert await site.ask("GET /login").read_status() == 200
+        assert await files[-1].read_status() == 503
+        site.release.set()
+        assert {await client.read_status() for client in files[:MAX_WAITING]} == {200}
 
-    def application(environ: dict[str, Any], start: Any) -> list[bytes]:
-        if environ["PATH_INFO"] != "/login":
-            storage_answers.wait()
-        start("200 OK", [])
-        return [b""]
-
-    async def ask() -> None:
-        server, path = ThreadedWSGI(application, threads=1), find_path()
-        files = asyncio.gather(*(get(server, path) for _ in range(MAX_WAITING_FILES)))
-        try:
-            assert await asyncio.wait_for(get(server, "/login"), 10) == 200
-            assert await asyncio.wait_for(get(server, path), 10) == 503
-        finally:
-            storage_answers.set()
-        assert set(await files) == {200}
-
-    asyncio.run(ask())
+    play(story)
 
 
 def test_the_last_thread_of_a_wsgi_server_does_not_use_the_storage(
