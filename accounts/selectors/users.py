@@ -26,6 +26,10 @@ _PUBLIC_COLUMNS = (*(field.name for field in fields(User)), "handle")
 _BY_IDS_SQL = f"""
 SELECT {", ".join(_PUBLIC_COLUMNS)} FROM accounts_user WHERE suspended_at IS NULL AND id {IN_IDS}
 """  # noqa: S608 no user input
+_BY_NAME_SQL = f"""
+SELECT suspended_at, {", ".join(_PUBLIC_COLUMNS)}
+FROM accounts_user WHERE LOWER(username) = %(name)s
+"""  # noqa: S608 no user input
 # These apply to a user who has no row of preferences.
 _DEFAULT_PREFERENCES = {
     field.name: field.get_default()
@@ -157,10 +161,14 @@ def _read_named(names: Collection[str]) -> tuple[list[User], set[str]]:
     """Returns the active users, and the names of the suspended ones."""
     if not names:
         return [], set()
-    named_users = models.User.objects.named_any(names)
-    if handles := list(filter(is_handle, names)):
-        named_users |= models.User.objects.with_handles(handles)
-    rows = named_users.values_list("suspended_at", *_PUBLIC_COLUMNS)
+    handles = list(filter(is_handle, names))
+    if len(names) == 1 and not handles:  # a profile's page
+        rows = fetch("accounts", _BY_NAME_SQL, name=min(names))
+    else:
+        named_users = models.User.objects.named_any(names)
+        if handles:
+            named_users |= models.User.objects.with_handles(handles)
+        rows = list(named_users.values_list("suspended_at", *_PUBLIC_COLUMNS))
     users = [(suspended_at, _user_from_row(row)) for suspended_at, *row in rows]
     active = [user for suspended_at, user in users if suspended_at is None]
     return active, {user.username.lower() for suspended_at, user in users if suspended_at}
