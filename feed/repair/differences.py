@@ -10,6 +10,7 @@ from common.ids import MAX_ID, created_at
 from feed.fanout.deliver import FRESH_SLICE_SECONDS
 from feed.repair.expected import newest_entries, sources_of
 from feed.storage import reads
+from feed.storage.redis_lists import SLACK
 from grpc_services.clients import accounts, tweets
 
 # Fan-out leaves entries out of order only if they are less than this apart.
@@ -44,13 +45,15 @@ def compare(viewer_id: int) -> Difference:
     if timeline is None:
         return Difference()
     sources = sources_of(viewer_id)
-    expected_ids = newest_entries(sources, limit=settings.FEED_SHOWN)
+    # A list may hold further entries until it is trimmed, but it does not have to.
+    allowed_ids = newest_entries(sources, limit=settings.FEED_SHOWN + SLACK)
+    expected_ids = allowed_ids[: settings.FEED_SHOWN]
     if not timeline.is_complete:  # below its floor, readers continue in the database
         floor = min(timeline.ids, default=MAX_ID)
         expected_ids = [id for id in expected_ids if id >= floor]
     return Difference(
         missing=sorted(set(expected_ids).difference(timeline.ids), reverse=True),
-        surplus=_by_others(set(timeline.ids) - set(expected_ids), sources.author_ids),
+        surplus=_by_others(set(timeline.ids) - set(allowed_ids), sources.author_ids),
         out_of_order=_out_of_order(timeline.ids),
     )
 

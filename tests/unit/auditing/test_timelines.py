@@ -2,6 +2,7 @@ from datetime import timedelta
 
 import pytest
 from django.core.management import call_command
+from pytest_django import Settings
 
 from accounts.services import suspend
 from common.ids import new_id
@@ -22,6 +23,23 @@ def test_a_surplus_entry_is_found_and_repaired(scenario: Scenario, audit: Audit)
     redis_client().lpush(scenario.timeline, scenario.reposted)
 
     assert audit() == [f"timelines: {scenario.timeline} has a surplus entry: {scenario.reposted}"]
+
+    scenario.expect_no_differences()
+
+
+def test_a_hashtags_entry_that_waits_to_be_trimmed_is_no_surplus(
+    scenario: Scenario, settings: Settings
+) -> None:
+    settings.FEED_SHOWN = 5
+    scenario.bob.follow_tag("birds")
+    scenario.drain()
+    scenario.bob.feed()  # following a hashtag has dropped the timeline
+    tagged_id = scenario.carol.post("about #birds")
+    scenario.drain()
+    for number in range(settings.FEED_SHOWN):
+        scenario.alice.post(f"newer {number}")
+        scenario.drain()
+    assert redis_client().lpos(scenario.timeline, tagged_id) == settings.FEED_SHOWN
 
     scenario.expect_no_differences()
 
