@@ -6,9 +6,7 @@ from contextlib import closing
 from archives import files
 from archives.models import Job
 from archives.services import leases
-from archives.writing.archive import Archive
-from archives.writing.sections import list_sections
-from grpc_services.clients import own_data
+from archives.writing.archive import Archive, count_rows
 
 _PROGRESS_INTERVAL_SECONDS = 0.5
 
@@ -21,8 +19,8 @@ def export_steps(job: Job) -> leases.Steps:
         yield None
 
     total = 0
-    for section in list_sections():
-        total += own_data.count(section.service, section.name, user_id=job.user_id)
+    for count in count_rows(job.user_id):
+        total += count
         yield None
 
     done, next_report_at = 0, 0.0

@@ -46,6 +46,12 @@ class _Page(NamedTuple):
     begins_at: str | None
 
 
+def count_rows(user_id: int) -> Iterator[int]:
+    """Yields the number of rows that each section of the user's archive will have."""
+    for section in list_sections():
+        yield own_data.count(section.service, section.name, user_id=user_id)
+
+
 class Archive:
     def __init__(self, user_id: int, stream: files.ChunkWriter | IO[bytes]) -> None:
         self._user_id, self._now = user_id, timezone.now()

@@ -183,6 +183,18 @@ def test_the_operator_can_export_and_delete_the_account(alice, tmp_path):
     assert not User.objects.exists()
 
 
+def test_the_export_shows_its_progress(alice, sign_in, tmp_path, capsys):
+    for number in range(3):
+        sign_in(alice).post("/tweet", {"content": f"number {number}"})
+
+    call_command("export_account", "alice", tmp_path / "alice.zip")
+
+    output = capsys.readouterr()
+    rows = output.out.split()[1]
+    assert int(rows) >= 3
+    assert f" {rows}/{rows} " in output.err
+
+
 def test_the_admin_asks_first_and_only_its_post_acts(admin, alice):
     assert "You can readmit them later." in admin.get(page_of(alice)).text
     assert User.objects.members().contains(alice)

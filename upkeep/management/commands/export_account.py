@@ -5,7 +5,8 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 
 from accounts.models import User
-from archives.writing.archive import Archive
+from archives.writing.archive import Archive, count_rows
+from upkeep.progress_bars import progress
 
 
 class Command(BaseCommand):
@@ -24,8 +25,12 @@ class Command(BaseCommand):
         except OSError as error:
             raise CommandError(f"file: cannot create {file}: {error.strerror}") from None
         try:
-            with file.open("wb") as stream:
-                rows = sum(Archive(user.id, stream).write())
+            with file.open("wb") as stream, progress() as bars:
+                task, rows = bars.add_task("rows", total=sum(count_rows(user.id))), 0
+                for count in Archive(user.id, stream).write():
+                    rows += count
+                    bars.update(task, completed=rows)
+                bars.update(task, total=rows)  # the count includes rows that the archive leaves out
         except BaseException:
             file.unlink()  # a partial archive would look complete
             raise
