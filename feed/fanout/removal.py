@@ -20,6 +20,7 @@ from feed.repair import expected
 from feed.storage import reads, writes
 from feed.storage.writes import Delivery
 from grpc_services.clients import accounts, tag_follows
+from grpc_services.clients.accounts import MAX_TAGS
 from grpc_services.clients.tweets import MAX_ENTRIES, MENTIONED
 from messaging.events import EntryRemovalSliced, TweetDeleted, TweetUnreposted
 from messaging.outbox import publish_alone
@@ -67,8 +68,10 @@ def _first_followers(author_ids: Collection[int]) -> Iterator[tuple[int, Page[in
 
 
 def _for_tag_followers(events: Iterable[TweetDeleted]) -> Iterator[EntryRemovalSliced]:
-    followed_tags = recipients.keep_followed({event.id: event.tags for event in events})
-    return (_slice(ids, tags=tags) for tags, ids in recipients.group_by_tags(followed_tags).items())
+    """Lets many hashtags share a slice, because removing an entry that a list lacks is harmless."""
+    tags_by_id = recipients.keep_followed({event.id: event.tags for event in events})
+    for tags in batched(sorted(set().union(*tags_by_id.values())), MAX_TAGS):
+        yield _slice((id for id in tags_by_id if tags_by_id[id].intersection(tags)), tags=tags)
 
 
 def _slice(

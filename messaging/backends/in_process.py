@@ -47,9 +47,11 @@ WITH event AS (
 )
 SELECT * FROM (SELECT count(*) FROM event) moved LEFT JOIN message ON true ORDER BY id
 """
+# The statistics usually say that the table is empty, and PostgreSQL would then sort a whole backlog
+# for each batch. `common.database.index_order` explains the range and the subquery.
 _READ_SQL = """
 SELECT id, message_id, routing_key, body, traceparent FROM messaging_queuedmessage
-WHERE queue = %s ORDER BY id LIMIT %s
+WHERE queue BETWEEN %s AND %s ORDER BY queue, id LIMIT (SELECT %s)
 """
 _DELETE_SQL = "DELETE FROM messaging_queuedmessage WHERE id IN ({rows})"
 # With this suffix, the commit does not wait for the disk. If a crash loses the deletion, the
@@ -207,9 +209,8 @@ class InProcessBroker:
 
 
 def _read_batch(worker: Worker) -> list[Delivery]:
-    return [
-        _delivery(*row) for row in execute("messaging", _READ_SQL, [worker.queue, worker.batch])
-    ]
+    rows = execute("messaging", _READ_SQL, [worker.queue, worker.queue, worker.batch])
+    return [_delivery(*row) for row in rows]
 
 
 def _handle(worker: Worker, deliveries: Sequence[Delivery]) -> None:

@@ -17,7 +17,7 @@ from django.db.models import QuerySet
 from django.utils import timezone
 
 from common.database.index_order import newest_of
-from common.database.transactions import atomic
+from common.database.transactions import atomic, execute_with_values
 from common.errors import no_such
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED
@@ -61,6 +61,25 @@ from tweets.text.entities import find_tags
 BATCH_SIZE = 200
 MARK_MODELS = (Bookmark, Pin, ThreadMute)
 
+# Selects the deleted tweets to which rows still refer. A row names a tweet, and the id below which
+# its replies count. With `OR EXISTS`, PostgreSQL would read whole tables into a hash.
+_HAS_DEPENDENT_ROWS_SQL = """
+WITH deleted (id, replies_before) AS ({rows})
+SELECT id FROM deleted
+WHERE NOT EXISTS (SELECT 1 FROM tweets_tweet WHERE id = deleted.id) AND (
+    (SELECT 1 FROM tweets_like WHERE tweet_id = deleted.id LIMIT 1) = 1
+    OR (SELECT 1 FROM tweets_tweet WHERE repost_of_id = deleted.id LIMIT 1) = 1
+    OR (SELECT 1 FROM tweets_tweet WHERE parent_id = deleted.id AND id < replies_before LIMIT 1) = 1
+    OR (SELECT 1 FROM tweets_bookmark WHERE tweet_id = deleted.id LIMIT 1) = 1
+    OR (SELECT 1 FROM tweets_pin WHERE tweet_id = deleted.id LIMIT 1) = 1
+    OR (SELECT 1 FROM tweets_vote WHERE tweet_id = deleted.id LIMIT 1) = 1
+    OR (SELECT 1 FROM tweets_tweetmedia WHERE tweet_id = deleted.id LIMIT 1) = 1
+    OR (SELECT 1 FROM tweets_sensitivemark WHERE tweet_id = deleted.id LIMIT 1) = 1
+    OR (SELECT 1 FROM tweets_hiddentrendingtweet WHERE id = deleted.id LIMIT 1) = 1
+)
+"""
+_NO_REPLIES = 0
+
 
 def delete_tweet(*, tweet_id: int, user_id: int, deletes_media: bool = False) -> None:
     """Deletes one of the user's tweets, and keeps its replies.
@@ -91,8 +110,9 @@ def delete_dependent_rows(
     authors; tweets that exist are skipped. After `batches` batches, it publishes events that
     continue the work.
     """
-    existing_ids = set(Tweet.objects.filter(id__in=list(authors)).values_list("id", flat=True))
-    authors_of_deleted = {id: author for id, author in authors.items() if id not in existing_ids}
+    authors_of_deleted = _keep_with_dependent_rows(authors, replies_before)
+    if not authors_of_deleted:
+        return
     # A waiting event may come from an earlier version, which deleted the tweet without these rows.
     TweetMedia.objects.filter(tweet_id__in=list(authors_of_deleted)).delete()
     SensitiveMark.objects.filter(tweet_id__in=list(authors_of_deleted)).delete()
@@ -102,6 +122,13 @@ def delete_dependent_rows(
         _publish_remaining_work(
             authors_of_deleted, replies_before or 1
         )  # an id in an event must not be 0
+
+
+def _keep_with_dependent_rows(authors: Mapping[int, int], replies_before: int) -> dict[int, int]:
+    """Keeps the tweets that are deleted and have such rows. Most have none, and need no queries."""
+    rows = [(id, replies_before) for id in authors]
+    found_rows = execute_with_values("tweets", _HAS_DEPENDENT_ROWS_SQL, rows)
+    return {id: authors[id] for (id,) in found_rows}
 
 
 def _drop_replies(parent_ids: Collection[int], batches: int, before_id: int) -> int:
@@ -160,10 +187,8 @@ def remove_user_batch(user_id: int) -> bool:
     if remove_drafts_of(user_id):
         return True
     for model in (*MARK_MODELS, Origin, ChatMember, ChatMute):
-        if ids := list(
-            model.objects.filter(user_id=user_id).values_list("id", flat=True)[:BATCH_SIZE]
-        ):
-            model.objects.filter(id__in=ids).delete()
+        batch = model.objects.filter(user_id=user_id).values_list("id", flat=True)[:BATCH_SIZE]
+        if model.objects.filter(id__in=batch).delete()[0]:
             return True
     AutoDeletion.objects.filter(user_id=user_id).delete()
     return False
@@ -190,10 +215,7 @@ def _publish_remaining_work(authors: Mapping[int, int], replies_before: int) -> 
     now = timezone.now()
     events = [
         RemainsSliced(tweet_id=id, user_id=author, replies_before=replies_before, at=now)
-        for id, author in authors.items()
-        if any(rows.exists() for rows in (Like.objects.filter(tweet_id=id), *_marks_of([id])))
-        or Tweet.objects.filter(repost_of=id).exists()
-        or Tweet.objects.filter(parent_id=id, id__lt=replies_before).exists()
+        for id, author in _keep_with_dependent_rows(authors, replies_before).items()
     ]
     publish_alone(*events, service="tweets")
 
@@ -234,7 +256,8 @@ def _remove(tweet_ids: Collection[int], by_moderator: bool, deletes_media: bool 
             _amend_quotes([tweet.id for tweet in tweets if tweet.url and tweet.num_quotes])
         _decrement_counters([tweet.parent_id for tweet in tweets], "num_replies")
         _decrement_counters([tweet.quote_of for tweet in tweets], "num_quotes")
-        _delete_reaction_batch({tweet.id: tweet.user_id for tweet in tweets})
+        authors = {tweet.id: tweet.user_id for tweet in tweets}
+        _delete_reaction_batch(_keep_with_dependent_rows(authors, _NO_REPLIES))
         now = timezone.now()
         events = (_event(tweet, now, by_moderator, media_ids[tweet.id]) for tweet in tweets)
         if deletes_media:

@@ -222,3 +222,16 @@ def test_a_consumer_stops_although_another_has_taken_its_wake_up() -> None:
     consumer.join(10)
 
     assert not consumer.is_alive()
+
+
+@pytest.mark.real
+def test_a_batch_is_read_without_sorting_the_backlog(db):
+    execute("messaging", "ANALYZE messaging_queuedmessage", [])  # while the table is empty
+    QueuedMessage.objects.bulk_create(
+        QueuedMessage(queue=f"queue{number % 7}", body=b"{}") for number in range(7000)
+    )
+
+    plan = execute("messaging", f"EXPLAIN {in_process._READ_SQL}", ["queue1", "queue1", BATCH_SIZE])
+
+    assert "Index Scan using messaging_queued_order" in str(plan)
+    assert "Sort" not in str(plan)
