@@ -4,7 +4,8 @@ A body is one flat JSON object with ids as decimal strings and times in ISO 8601
 fields that have their default. The routing key is the event's type.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 from dataclasses import MISSING, fields
 from datetime import datetime
 from functools import cache
@@ -35,7 +36,7 @@ def encode(event: Event) -> str:
     return orjson.dumps(body).decode()
 
 
-def decode(routing_key: str, body: bytes) -> Event:
+def decode(routing_key: str, body: bytes | str) -> Event:
     """Decodes a message into its event. Raises `Poison` for an unknown type or an invalid body.
 
     The message may have waited since an earlier release, so missing fields take their default.
@@ -66,6 +67,13 @@ def decode(routing_key: str, body: bytes) -> Event:
     event = object.__new__(event_class)
     vars(event).update(values)
     return event
+
+
+def decode_readable(messages: Iterable[tuple[str, bytes | str]]) -> Iterator[Event]:
+    """Decodes routing keys with their bodies. Skips the unreadable ones, which `audit` reports."""
+    for routing_key, body in messages:
+        with suppress(Poison):
+            yield decode(routing_key, body)
 
 
 @cache

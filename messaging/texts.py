@@ -4,11 +4,10 @@ The rows stay readable, because a restore publishes the recent ones again.
 """
 
 from collections.abc import Collection, Iterable
-from contextlib import suppress
 
 import orjson
 
-from messaging.codec import Poison, decode
+from messaging.codec import decode_readable
 from messaging.events import (
     Event,
     LinkPreviewed,
@@ -33,14 +32,14 @@ def erase_deleted(using: str, messages: Iterable[tuple[str, bytes]]) -> None:
     A message is a routing key and a body. Without a deletion, there is no query.
     """
     tweet_ids, user_ids = set(), set()
-    for routing_key, body in messages:
-        if routing_key in (TweetDeleted.routing_key, UserDeleted.routing_key):
-            with suppress(Poison):
-                match decode(routing_key, bytes(body)):
-                    case TweetDeleted(id=id):
-                        tweet_ids.add(id)
-                    case UserDeleted(id=id):
-                        user_ids.add(id)
+    keys = TweetDeleted.routing_key, UserDeleted.routing_key
+    # The embedded broker passes an event once for each of its queues.
+    for event in decode_readable({(key, bytes(body)) for key, body in messages if key in keys}):
+        match event:
+            case TweetDeleted(id=id):
+                tweet_ids.add(id)
+            case UserDeleted(id=id):
+                user_ids.add(id)
     _blank(using, _find(using, TweetCreated, "id", tweet_ids))
     for event_type in (UserRegistered, UserUpdated):
         _blank(using, _find(using, event_type, "id", user_ids))
@@ -52,8 +51,13 @@ def erase_previews(using: str, tweet_ids: Collection[int]) -> None:
 
 def erase_removed_tweets(using: str, user_ids: Collection[int]) -> None:
     """Blanks the texts of these users' tweets that staff have removed. Such events are few."""
-    events = OutboxEvent.objects.using(using).filter(routing_key=StaffActed.routing_key)
-    _blank(using, [row for row in events if int(orjson.loads(row.body)["user_id"]) in user_ids])
+    rows = [
+        row
+        for row in OutboxEvent.objects.using(using).filter(routing_key=StaffActed.routing_key)
+        for event in decode_readable([(row.routing_key, row.body)])
+        if isinstance(event, StaffActed) and event.user_id in user_ids
+    ]
+    _blank(using, rows)
 
 
 def _find(
@@ -72,7 +76,11 @@ def _find(
 
 def _blank(using: str, events: Collection[OutboxEvent]) -> None:
     for event in events:
-        fields = orjson.loads(event.body)
+        try:
+            fields = orjson.loads(event.body)
+        except ValueError:  # the words cannot be told from the rest, and `audit` reports the event
+            event.body = "{}"
+            continue
         blanks = {name: _BLANKS[name] for name in fields.keys() & _BLANKS.keys()}
         event.body = orjson.dumps(fields | blanks).decode()
     OutboxEvent.objects.using(using).bulk_update(events, ["body"])

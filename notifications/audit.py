@@ -14,7 +14,7 @@ from common.ids import first_id_at
 from grpc_services.clients import participants
 from grpc_services.clients.accounts import Pair
 from messaging import events
-from messaging.codec import decode
+from messaging.codec import decode_readable
 from messaging.models import OutboxEvent
 from notifications import selectors
 from notifications.announcing import announce_unread
@@ -186,8 +186,7 @@ def _recent_events() -> Iterator[events.Event]:
         )
         rows = rows.filter(created_at__gte=since)
         while page := list(rows.filter(id__gt=after_id)[:BATCH_SIZE]):
-            for row in page:
-                yield decode(row.routing_key, row.body.encode())
+            yield from decode_readable((row.routing_key, row.body) for row in page)
             after_id = page[-1].id
 
 

@@ -21,7 +21,7 @@ from common.drift import Drift
 from common.ids import first_id_at
 from grpc_services.clients import tweet_counts
 from messaging import periodic
-from messaging.codec import decode
+from messaging.codec import decode_readable
 from messaging.events import TweetCreated, TweetDeleted, TweetImported
 from messaging.models import OutboxEvent
 from tweets import selectors
@@ -122,5 +122,5 @@ def _recount_page(after_id: int, recent_events: QuerySet[OutboxEvent]) -> int | 
 
 def _decode(rows: Iterable[OutboxEvent]) -> Sequence[CountedEvent]:
     relevant_rows = (row for row in rows if row.routing_key in _ROUTING_KEYS)
-    events = (decode(row.routing_key, row.body.encode()) for row in relevant_rows)
+    events = decode_readable((row.routing_key, row.body) for row in relevant_rows)
     return [event for event in events if isinstance(event, CountedEvent)]

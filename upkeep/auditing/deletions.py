@@ -15,7 +15,7 @@ from accounts.models import Follow, FormerUsername, Identity, LastUnreadMail, Lo
 from accounts.services.removal import DOMAIN_TABLES, UNCOUNTED_TABLES
 from common.database.transactions import alias
 from common.ids import first_id_at
-from messaging.codec import decode
+from messaging.codec import decode_readable
 from messaging.events import RemovalSliced
 from messaging.models import OutboxEvent
 from tweets.models import AutoDeletion, ChatMember, Draft, Like, Origin, Tweet, Vote
@@ -101,7 +101,8 @@ def _being_removed() -> set[int]:
     recent_events = OutboxEvent.objects.using(alias("tweets")).filter(
         routing_key=key, id__gt=first_id_at(timezone.now() - _MAX_SLICE_DURATION)
     )
-    return {cast(RemovalSliced, decode(key, row.body.encode())).user_id for row in recent_events}
+    events = decode_readable(recent_events.values_list("routing_key", "body"))
+    return {cast(RemovalSliced, event).user_id for event in events}
 
 
 def _findings(user_ids: Collection[int]) -> list[Finding]:

@@ -1,16 +1,15 @@
-"""Finds outbox events that were not sent, and rows whose event is missing.
+"""Finds outbox events that are unreadable or were not sent, and rows whose event is missing.
 
 The outbox keeps sent events for two days, so each younger row must have its event there. A deletion
 can't be checked here. If its event is lost, the checks of timelines, index and counters find the
 difference.
 """
 
-from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-import orjson
 from django.db.models import Max, QuerySet
 from django.utils import timezone
 
@@ -19,7 +18,8 @@ from accounts.services.relations.follows import user_followed
 from common.database.transactions import alias, aliases, atomic
 from common.ids import created_at, first_id_at
 from messaging.broker import broker
-from messaging.events import Event, TweetCreated, TweetReposted, UserFollowed
+from messaging.codec import Poison, decode, decode_readable
+from messaging.events import EVENTS, Event, TweetCreated, TweetReposted, UserFollowed
 from messaging.models import OutboxEvent
 from messaging.outbox import EVENT_RETENTION, publish
 from messaging.relay import relay_all
@@ -35,6 +35,7 @@ MAX_AGE = EVENT_RETENTION - timedelta(minutes=10)
 # events.
 _MAX_ID_GAP = timedelta(seconds=10)
 
+_UNREADABLE = "is unreadable:"
 _UNSENT = "is not sent"
 _UNPUBLISHED = "was not published:"
 
@@ -96,6 +97,8 @@ def count() -> int:
 
 def find() -> Iterator[CheckedPage]:
     for using in aliases():
+        for events in pages(_select_known_events(using), PAGE_SIZE):
+            yield CheckedPage(0, list(_find_unreadable(events)))
         for events in pages(OutboxEvent.objects.using(using).pending(), PAGE_SIZE):
             yield CheckedPage(0, [_unsent_finding(event) for event in events])
     for source in _SOURCES:
@@ -115,6 +118,8 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
         for using in aliases()
         for event in OutboxEvent.objects.using(using).pending().filter(id__in=unsent_ids)
     ]
+    for events in _select_unreadable(findings):
+        current_findings += _find_unreadable(events)
     for source in _SOURCES:
         current_findings += [
             _unpublished_finding(source, row) for row in _find_unpublished(source, findings)
@@ -123,16 +128,43 @@ def recheck(findings: Sequence[Finding]) -> list[Finding]:
 
 
 def repair(findings: Sequence[Finding]) -> None:
-    """Writes the missing events to the outbox, and relays all pending events.
+    """Deletes the unreadable events, writes the missing ones, and relays all pending events.
 
     Duplicates are safe, because handlers are idempotent.
     """
+    for events in _select_unreadable(findings):
+        events.filter(id__in=[finding.id for finding in _find_unreadable(events)]).delete()
     for source in _SOURCES:
         rows = _find_unpublished(source, findings)
         if rows:
             with atomic(source.service):
                 publish(*map(source.make_event, rows), service=source.service)
     relay_all(broker())
+
+
+def is_unreadable(finding: Finding) -> bool:
+    return finding.problem == _UNREADABLE
+
+
+def _select_known_events(using: str) -> QuerySet[OutboxEvent]:
+    """Leaves out the types that only an earlier release has published."""
+    events = OutboxEvent.objects.using(using).filter(routing_key__in=EVENTS)
+    return events.only("id", "routing_key", "body")
+
+
+def _select_unreadable(findings: Sequence[Finding]) -> list[QuerySet[OutboxEvent]]:
+    ids = [finding.id for finding in findings if is_unreadable(finding)]
+    return [_select_known_events(using).filter(id__in=ids) for using in aliases()]
+
+
+def _find_unreadable(events: Iterable[OutboxEvent]) -> Iterator[Finding]:
+    for event in events:
+        try:
+            decode(event.routing_key, event.body)
+        except Poison as error:
+            yield Finding(
+                f"{event.routing_key} {event.id}", _UNREADABLE, event.id, detail=str(error)
+            )
 
 
 def _find_unpublished(source: _Source, findings: Sequence[Finding]) -> list[Any]:
@@ -161,9 +193,8 @@ def _iter_published(source: _Source, row_id: int, until_id: int) -> Iterator[Has
         routing_key=source.event.routing_key, id__range=(since_id, until_id)
     )
     for page in pages(events.only("id", "body"), PAGE_SIZE):
-        for event in page:
-            body = orjson.loads(event.body)
-            yield tuple(int(body[name]) for name in source.key)
+        for event in decode_readable((source.event.routing_key, row.body) for row in page):
+            yield source.row_key(event)
 
 
 def _oldest_id() -> int:

@@ -1,5 +1,6 @@
 """Migrates restored data, and rebuilds what is derived from it. Every step can be repeated."""
 
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from itertools import batched
 from pathlib import Path
@@ -25,19 +26,22 @@ from messaging.relay import relay_all
 from messaging.worker import workers
 from search.backends.sqlite.index import restricted_path
 from search.indexing import pairing as index_pairing
+from search.indexing.progress import draw_progress
 from search.indexing.rebuild import rebuild
 from tweets.models import AutoDeletion
 from tweets.services.auto_deletion import restart_grace_periods
-from upkeep.auditing import runner
+from upkeep.auditing import outbox, runner
+from upkeep.auditing.checks import Finding
 from upkeep.backups import emptying
 from upkeep.backups.manifest import Manifest
-from upkeep.backups.reporting import Report
+from upkeep.backups.reporting import Report, describe_count
 from upkeep.doctor.demo import check_demo_accounts
 from upkeep.program import PROGRAM
 from web.models import Session
 
 # Events that were published within this time before the backup may still have been in RabbitMQ.
 _IN_FLIGHT_WINDOW = timedelta(minutes=1)
+_MAX_NAMED_EVENTS = 5
 
 
 def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
@@ -56,15 +60,17 @@ def recover(manifest: Manifest, report: Report, *, keep_sessions: bool) -> None:
     if not settings.DEMO_LOGINS:
         end_sessions_of_users(demo.list_with_public_password())
     restore_revocations()
-    with report.step("Rebuilding the search index"):
+    report.info("Rebuilding the search index …")
+    with draw_progress(is_visible=report.shows_bars) as report_page:
         _delete_embedded_index()
-        rebuild()
+        rebuild(report_page)
         index_pairing.adopt()
     with report.step("Handling the backup's events, and recounting"):
         if manifest.has_rabbitmq:
             _publish_again(datetime.fromisoformat(manifest.created_at) - _IN_FLIGHT_WINDOW)
         has_all_files = not (manifest.bucket or settings.S3_BUCKET)
-        _repair(with_files=has_all_files)
+        unreadable_events = _repair(with_files=has_all_files)
+    _report_unreadable(unreadable_events, report)
     _analyze(report)
     if manifest.bucket:
         report.info(
@@ -134,15 +140,31 @@ def _publish_again(since: datetime) -> None:
         OutboxEvent.objects.using(using).filter(published_at__gte=since).update(published_at=None)
 
 
-def _repair(*, with_files: bool) -> None:
-    """Works like `audit --repair` without its waits and limits, because nothing else runs."""
+def _report_unreadable(events: Sequence[Finding], report: Report) -> None:
+    if events:
+        count = describe_count(len(events), "unreadable event")
+        report.warn(f"Warning: deleted {count} from the outbox. No worker could have handled:")
+    for event in events[:_MAX_NAMED_EVENTS]:
+        report.warn(f"  {event}")
+    if len(events) > _MAX_NAMED_EVENTS:
+        report.warn("  …")
+
+
+def _repair(*, with_files: bool) -> list[Finding]:
+    """Works like `audit --repair` without its waits and limits, because nothing else runs.
+
+    Returns the unreadable events. Unlike the other findings, they are not expected in a backup.
+    """
+    unreadable_events: list[Finding] = []
     _handle_events()
     for check in runner.list_checks():
         if with_files or check.paired_with != "storage":
             for page in check.find():
                 if page.findings:
                     check.repair(page.findings)
+                    unreadable_events += filter(outbox.is_unreadable, page.findings)
             _handle_events()
+    return unreadable_events
 
 
 def _handle_events() -> None:

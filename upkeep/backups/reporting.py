@@ -25,6 +25,10 @@ class Report:
     stderr: OutputWrapper
     verbosity: int
 
+    @property
+    def shows_bars(self) -> bool:
+        return bool(self.verbosity) and self.stderr.isatty()
+
     def info(self, text: str) -> None:
         if self.verbosity:
             self.stdout.write(text)
@@ -40,7 +44,7 @@ class Report:
         The yielded function advances the bar by a number of bytes.
         """
         self.info(f"{text} …")
-        if not (self.verbosity and self.stderr.isatty()):
+        if not self.shows_bars:
             yield lambda _: None
             return
         from rich import console, progress

@@ -5,6 +5,8 @@ from django.core.management import CommandError, call_command
 from django.utils import timezone
 
 from accounts.models import User
+from common.ids import new_id
+from messaging.events import EVENTS
 from messaging.models import OutboxEvent
 from messaging.outbox import EVENT_RETENTION
 from tests.support.features.audit import Audit, Scenario, differences
@@ -40,6 +42,35 @@ def test_a_lost_event_is_found_and_published_again(
     assert found.endswith(f" was not published: no {routing_key} in the outbox")
     scenario.expect_no_differences()
     assert counters() == counted
+
+
+@pytest.mark.parametrize("body", ["{}", "[]", "no JSON"])
+def test_unreadable_events_of_every_type_are_named_and_deleted(
+    scenario: Scenario, audit: Audit, body: str
+) -> None:
+    now = timezone.now()
+    events = OutboxEvent.objects.bulk_create(
+        OutboxEvent(id=new_id(), routing_key=key, body=body, created_at=now, published_at=now)
+        for key in EVENTS
+    )
+    scenario.carol.post("so that the audit looks for an event after them")
+    scenario.drain()
+
+    found = audit()
+
+    assert [line.partition(" is unreadable: ")[0] for line in found] == sorted(
+        f"outbox: {event.routing_key} {event.id}" for event in events
+    )
+    scenario.expect_no_differences()
+
+
+def test_an_event_of_an_earlier_release_is_no_difference(scenario: Scenario) -> None:
+    now = timezone.now()
+    OutboxEvent.objects.create(
+        id=new_id(), routing_key="tweet.retired", body="{}", created_at=now, published_at=now
+    )
+
+    scenario.expect_no_differences()
 
 
 def test_a_repair_publishes_what_the_service_published(scenario: Scenario, audit: Audit) -> None:
