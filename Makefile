@@ -9,6 +9,7 @@ REDIS ?= one
 BIN := .venv/bin
 
 # For `make load`.
+MIX ?= locustfile
 HOST ?= http://127.0.0.1:$(PORT)
 USERS ?= 50
 SPAWN_RATE ?= 10
@@ -148,8 +149,8 @@ requirements: .venv/dev ## resolve the dependencies of pyproject.toml into uv.lo
 	$(EXPORT) --no-default-groups -o requirements/base.txt
 	$(EXPORT) -o requirements/dev.txt
 
-load: .venv/dev ## put a mixed load on a running server (HOST, USERS, SPAWN_RATE, DURATION)
-	@exec $(BIN)/python -m locust -f tests/locust-tests/locustfile.py --headless --only-summary \
+load: .venv/dev ## put a mixed load on a running server (HOST, USERS, SPAWN_RATE, DURATION; MIX=hour plays members' ordinary hour)
+	@exec $(BIN)/python -m locust -f tests/locust-tests/$(MIX).py --headless --only-summary \
 		--host $(HOST) --users $(USERS) --spawn-rate $(SPAWN_RATE) --run-time $(DURATION)
 
 bench: .venv/dev ## measure each part against its baseline on this machine (ONLY=main for the main rows, within 15 minutes; ONLY=fanout for one row)
