@@ -59,7 +59,8 @@ def _prepare(environment: Environment, **_: object) -> None:
 def _log_in(environment: Environment, account: load_accounts.Account) -> dict:
     """Logs a browser in, which then authorizes an app."""
     host, browser = environment.host, requests.Session()
-    browser.headers |= json.loads(_SCRIPT_HEADERS.search(browser.get(f"{host}/login").text)[1])
+    page = browser.get(f"{host}/login").text
+    browser.headers.update(json.loads(_SCRIPT_HEADERS.search(page)[1]))
     browser.post(f"{host}/login", {"email": account.email, "password": load_accounts.PASSWORD})
     fields = {"client_name": "Load", "redirect_uris": "load://back", "scopes": "read write"}
     app = load_accounts.post(environment, "/api/v1/apps", fields, {})
