@@ -4,7 +4,7 @@ Raises `Unavailable` if the tweets or accounts service is down. A partial result
 because clients do not reload an event that they have received.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from itertools import batched
 
 from grpc_services.clients import accounts, tweets
@@ -18,25 +18,45 @@ from hydration.visibility import People
 
 # The fields of a relation that the visibility rules need.
 _FACTS = ("following", "blocking", "blocked_by", "muting", "filtering", "on_exclusive_list")
+_ACCESS_FACTS = ("blocking", "blocked_by")  # these decide alone who may see a public tweet
 _NO_MARKS = Marks()
 _UNMARKED = mark_of(_NO_MARKS)
 _BATCH_SIZE = 300  # entries that are read at once
 
 
-def load_for_viewers(
-    viewers: Mapping[int, Collection[int]],
-) -> dict[tuple[int, int], HydratedTweet]:
+type _Viewers = Mapping[int, Collection[int]]  # by entry
+type _Results = dict[tuple[int, int], HydratedTweet]  # by entry and viewer
+
+
+def load_for_viewers(viewers: _Viewers, *, marked_for: _Viewers | None = None) -> _Results:
     """Returns the results of `hydration.read.load` for each viewer, by entry and viewer.
 
-    `viewers` has the viewers of each entry. Entries that do not exist are left out.
+    Entries that do not exist are left out. With `marked_for`, the tweets of all other viewers look
+    as if these had no marks and no votes.
     """
-    results: dict[tuple[int, int], HydratedTweet] = {}
+    marked = viewers if marked_for is None else marked_for
+    return _load_in_batches(viewers, lambda id, _: marked.get(id, ()), is_for_counts=False)
+
+
+def load_counts(viewers: _Viewers) -> _Results:
+    """Works like `load_for_viewers`, but only `is_visible`, the counts and the poll are right."""
+    return _load_in_batches(
+        viewers, lambda id, tweet: viewers[id] if tweet.poll else (), is_for_counts=True
+    )
+
+
+def _load_in_batches(
+    viewers: _Viewers, list_marked: Callable[[int, Entry], Collection[int]], *, is_for_counts: bool
+) -> _Results:
+    results: _Results = {}
     for entry_ids in batched(viewers, _BATCH_SIZE):
-        results |= _load({id: viewers[id] for id in entry_ids})
+        results |= _load({id: viewers[id] for id in entry_ids}, list_marked, is_for_counts)
     return results
 
 
-def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], HydratedTweet]:
+def _load(
+    viewers: _Viewers, list_marked: Callable[[int, Entry], Collection[int]], is_for_counts: bool
+) -> _Results:
     shared_data = read_shared_data(list(viewers))
     pairs = list(shared_data.pairs(list(viewers)))
     marks = tweets.find_marks(
@@ -44,9 +64,13 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
             MarkKey(tweet_id, viewer_id)
             for id, _, tweet in pairs
             for tweet_id in _with_quoted(tweet)
-            for viewer_id in viewers[id]
+            for viewer_id in list_marked(id, tweet)
         }
     )
+    facts: Collection[str] = _FACTS
+    if is_for_counts:
+        is_public = all(entry is tweet and not tweet.audience for _, entry, tweet in pairs)
+        facts = _ACCESS_FACTS if is_public else (*_ACCESS_FACTS, "following")
     relations = _read_relations(
         {
             (viewer_id, user_id)
@@ -54,8 +78,10 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
             for user_id in shared_data.user_ids_of(entry, tweet)
             for viewer_id in viewers[id]
             if user_id != viewer_id
-        }
+        },
+        facts,
     )
+    marking_ids = {key.user_id for key in marks}
     results = {}
     for id, entry, tweet in pairs:
         user_ids, is_personal = (
@@ -67,8 +93,10 @@ def _load(viewers: Mapping[int, Collection[int]]) -> dict[tuple[int, int], Hydra
             viewer_relations = relations.get(viewer_id, {})
             memo_key: object = viewer_id
             if not is_personal and viewer_id not in user_ids:
-                mark_keys = (MarkKey(tweet_id, viewer_id) for tweet_id in _with_quoted(tweet))
-                memo_key = (*map(marks.get, mark_keys), *map(viewer_relations.get, user_ids))
+                memo_key = None
+                if viewer_relations or viewer_id in marking_ids:
+                    mark_keys = (MarkKey(tweet_id, viewer_id) for tweet_id in _with_quoted(tweet))
+                    memo_key = (*map(marks.get, mark_keys), *map(viewer_relations.get, user_ids))
             if (result := memo.get(memo_key)) is None:
                 page = PageData(
                     People(viewer_id, shared_data.people.users, viewer_relations),
@@ -96,9 +124,11 @@ def _add_marks(
         page.ballots[entry.tweet_id] = Ballot(entry.poll.round, entry.user_id == viewer_id, choices)
 
 
-def _read_relations(pairs: Collection[Pair]) -> dict[int, dict[int, Relation]]:
+def _read_relations(
+    pairs: Collection[Pair], facts: Collection[str]
+) -> dict[int, dict[int, Relation]]:
     """Returns the relations by viewer and user."""
     relations: dict[int, dict[int, Relation]] = {}
-    for (viewer_id, user_id), relation in accounts.find_relations(pairs, facts=_FACTS).items():
+    for (viewer_id, user_id), relation in accounts.find_relations(pairs, facts=facts).items():
         relations.setdefault(viewer_id, {})[user_id] = relation
     return relations

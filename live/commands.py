@@ -9,7 +9,7 @@ import orjson
 from common.errors import NotFound, TooMany
 from common.http.exceptions import handle
 from common.http.json import read_json
-from common.http.serializers import ListField, StrictSerializer, TextField
+from common.http.serializers import FlagField, ListField, StrictSerializer, TextField
 from common.http.throttling import local_tokens, rate_of
 from common.ids import parse_id
 from common.live import presence
@@ -24,6 +24,7 @@ class CommandBody(StrictSerializer):
     unsubscribe = ListField(child=TextField(), default=list)
     watch = ListField(child=TextField(), default=None, max_length=MAX_WATCHED_TWEETS)
     resume = TextField(default=None)  # the id of the last event that the client has
+    brief = FlagField(default=None)
 
 
 _COMMAND_SERIALIZER = CommandBody()
@@ -34,6 +35,7 @@ class Command:
     topics: Collection[str]  # all subscriptions from now on
     watched_tweet_ids: Collection[int]  # all tweets that the client shows
     resume: EventId | None
+    is_brief: bool
 
 
 def apply_command(subscriber: Subscriber, content: bytes) -> Command:
@@ -45,12 +47,16 @@ def apply_command(subscriber: Subscriber, content: bytes) -> Command:
     _check_visible(added_topics, subscriber.viewer_id)
     topics |= added_topics
     check_topic_count(topics)
-    presence.connect(subscriber.id, user_id=subscriber.viewer_id, topics=topics)
+    if added_topics:
+        presence.connect(subscriber.id, user_id=subscriber.viewer_id, topics=topics)
     watched_ids = (
         subscriber.watched_tweet_ids if body["watch"] is None else parse_watched(body["watch"])
     )
     return Command(
-        topics=topics, watched_tweet_ids=watched_ids, resume=read_last_id(body["resume"])
+        topics=topics,
+        watched_tweet_ids=watched_ids,
+        resume=read_last_id(body["resume"]),
+        is_brief=subscriber.is_brief if body["brief"] is None else body["brief"],
     )
 
 

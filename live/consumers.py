@@ -1,14 +1,15 @@
 """The WebSocket of live updates. `live.commands` reads the client's messages."""
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
+from typing import Any
 
-from channels.generic.websocket import AsyncWebsocketConsumer
 from django.conf import settings
 
 from live.authentication import PROTOCOL
 from live.commands import Command, apply_command, serialize_error
-from live.hub import Hub, hub
+from live.hub import hub
 from live.positions import EventId
 from live.subscriber import TOO_SLOW, ConnectionEnded, Event, Subscriber
 
@@ -17,25 +18,45 @@ START_SECONDS = 1.0
 _STALLED_SECONDS = 30.0
 
 
-class LiveConsumer(AsyncWebsocketConsumer):
-    subscriber: Subscriber
-    hub: Hub
-    timer: asyncio.TimerHandle | None = None
-    send_task: asyncio.Task[None] | None = None
+type Message = dict[str, Any]  # of ASGI
 
-    async def connect(self) -> None:
-        """Accepts a client that the handshake (`live.views.LiveView`) has authenticated."""
-        self.subscriber = self.scope["subscriber"]  # type: ignore[typeddict-item]
+
+class LiveConsumer:
+    """Serves a client that the handshake (`live.views.LiveView`) has authenticated."""
+
+    def __init__(self, subscriber: Subscriber, send: Callable[[Message], Awaitable[None]]) -> None:
+        self.subscriber = subscriber
         self.hub = hub()
-        offered_protocols = self.scope["subprotocols"]
-        await self.accept(PROTOCOL if PROTOCOL in offered_protocols else None)
-        loop = asyncio.get_running_loop()
-        self.timer = loop.call_later(START_SECONDS, self._start, None)
+        self.send = send
+        self.timer: asyncio.TimerHandle | None = None
+        self.send_task: asyncio.Task[None] | None = None
 
-    async def receive(self, text_data: str | None = None, bytes_data: bytes | None = None) -> None:
+    async def run(
+        self, protocols: Sequence[str], receive: Callable[[], Awaitable[Message]]
+    ) -> None:
+        """Returns when the connection has closed. `protocols` are those that the client offers."""
+        try:
+            while (message := await receive())["type"] != "websocket.disconnect":
+                if message["type"] == "websocket.connect":
+                    await self.accept(protocols)
+                else:
+                    await self._receive(
+                        (message.get("text") or "").encode() or message.get("bytes") or b""
+                    )
+        finally:
+            self._stop_timer()
+            if self.send_task is not None:
+                self.send_task.cancel()
+            self.hub.leave(self.subscriber)
+
+    async def accept(self, protocols: Sequence[str]) -> None:
+        subprotocol = PROTOCOL if PROTOCOL in protocols else None
+        await self.send({"type": "websocket.accept", "subprotocol": subprotocol})
+        self.timer = asyncio.get_running_loop().call_later(START_SECONDS, self._start, None)
+
+    async def _receive(self, content: bytes) -> None:
         if self.subscriber.has_ended:
             return  # ignore the messages that were still queued
-        content = (text_data or "").encode() or bytes_data or b""
         if len(content) > settings.MAX_BODY_BYTES:
             self.subscriber.end(1009, f"messages have {settings.MAX_BODY_BYTES} bytes at most")
             return
@@ -53,6 +74,7 @@ class LiveConsumer(AsyncWebsocketConsumer):
         self._apply(command)
 
     def _apply(self, command: Command) -> None:
+        self.subscriber.is_brief = command.is_brief
         if self.send_task is None:
             self.subscriber.set_subscriptions(command.topics, command.watched_tweet_ids)
             self._start(command.resume)
@@ -69,12 +91,6 @@ class LiveConsumer(AsyncWebsocketConsumer):
         if self.timer is not None:
             self.timer.cancel()
 
-    async def disconnect(self, code: int) -> None:
-        self._stop_timer()
-        if self.send_task is not None:
-            self.send_task.cancel()
-        self.hub.leave(self.subscriber)
-
     async def read_frames(self) -> Sequence[str]:
         """Waits for the next event. Raises `ConnectionEnded`."""
         return ((await self.subscriber.next()).text,)
@@ -85,11 +101,14 @@ class LiveConsumer(AsyncWebsocketConsumer):
             while True:
                 for frame in await self.read_frames():
                     async with asyncio.timeout(_STALLED_SECONDS):
-                        await self.send(text_data=frame)
+                        await self.send({"type": "websocket.send", "text": frame})
         except ConnectionEnded as error:
             end = error
         except TimeoutError:
             end = TOO_SLOW
+        except OSError:  # the client has gone
+            return
         finally:
             self.hub.leave(self.subscriber)
-        await self.close(code=end.code, reason=end.reason)  # may block if the client is not reading
+        with suppress(OSError):  # the call may block if the client is not reading
+            await self.send({"type": "websocket.close", "code": end.code, "reason": end.reason})

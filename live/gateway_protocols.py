@@ -43,11 +43,11 @@ def connect(request: HttpRequest, client: Client) -> GatewayStream:
 
 
 class GatewayConsumer(LiveConsumer):
-    async def connect(self) -> None:
-        self.subscriber = self.scope["subscriber"]  # type: ignore[typeddict-item]
-        self.hub = hub()
+    async def accept(self, protocols: Sequence[str]) -> None:
         assert self.subscriber.client
-        await self.accept(self.subscriber.client.subprotocol)
+        await self.send(
+            {"type": "websocket.accept", "subprotocol": self.subscriber.client.subprotocol}
+        )
         self._start(None)
 
     async def handle(self, content: bytes) -> None:

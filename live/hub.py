@@ -16,6 +16,7 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Sequence
 from concurrent.futures import CancelledError, ThreadPoolExecutor
 from dataclasses import replace
+from functools import cache, partial
 from typing import Any
 from weakref import WeakKeyDictionary
 
@@ -37,6 +38,7 @@ from common.live.log import (
 from common.observability.metrics import LIVE_CONNECTIONS, LIVE_LAG
 from common.resilience.backoff import waits
 from live import reader
+from live.counts import CountChanges
 from live.pacing import BUSY_SECONDS, Pacer, try_step
 from live.positions import START, EventId, Position
 from live.presentation import MatchedRecord, merge_edits, present, present_counts
@@ -49,6 +51,10 @@ _THREADS = 4
 # When a client resumes, the edits from this long before its last event are replayed too, because it
 # may have missed edits that `_hold_edits` delayed.
 _EDIT_REPLAY_MS = 3000
+# After a batch with many events, the hub lets records gather, so that each client gets several of
+# them in one write. The pause grows with the events, up to a limit.
+_PAUSE_SECONDS_PER_EVENT = 0.0002
+_MAX_PAUSE_SECONDS = 0.5
 
 log = logging.getLogger(__name__)
 
@@ -58,7 +64,7 @@ class Hub:
         self._window = Window()
         self._epoch = ""
         self._delivered_id = EventId("", START)  # all subscribers have the events up to this id
-        self._counted_at = 0  # the time up to which counts were read
+        self._count_changes = CountChanges()
         self._edited_ids: set[int] = set()  # tweets whose edits were sent in this second
         self._held_edits: list[MatchedRecord] = []  # later edits of the same tweets
         self._subscribers: set[Subscriber] = set()
@@ -103,6 +109,10 @@ class Hub:
             subscriber.release(_event_for_all_topics(RESET, subscriber, position))
             return
         subscriber.last_id = after
+        if subscriber.is_brief:
+            subscriber.stale_count_ids = self._count_changes.find_changed(
+                subscriber.stale_count_ids, since_ms=after.position.ms
+            )
         events = [event for _, event in await self._present(missed_matches)]
         subscriber.release(*events, _event_for_all_topics("subscribed", subscriber, position))
         self._pacer.wake()  # its counts have waited for the replay
@@ -110,7 +120,9 @@ class Hub:
     def leave(self, subscriber: Subscriber) -> None:
         """Removes the subscriber. It is idempotent, and the subscriber need not have joined."""
         self._remove(subscriber)
-        self._pool.submit(_disconnect, subscriber)
+        if not subscriber.has_left:
+            subscriber.has_left = True
+            self._pool.submit(_disconnect, subscriber)
 
     def subscribe(
         self, subscriber: Subscriber, topics: Collection[str], watched_ids: Collection[int]
@@ -185,14 +197,15 @@ class Hub:
         matches = self._hold_edits(matches)
         if self._edited_ids or (batch.wakeup and self._subscribers):
             self._pacer.wake()
-        if matches:
-            for subscriber, event in await self._present(matches):
-                subscriber.put(event)
-            for id, *_ in matches:
-                LIVE_LAG.observe(max(time.time() - id.position.ms / 1000, 0.0))
+        events = await self._present(matches)
+        for subscriber, event in events:
+            subscriber.put(event)
+        for id, *_ in matches:
+            LIVE_LAG.observe(max(time.time() - id.position.ms / 1000, 0.0))
         self._delivered_id = EventId(self._epoch, self._window.position)
         if batch.is_last:
             self._is_ready.set()
+            await asyncio.sleep(min(len(events) * _PAUSE_SECONDS_PER_EVENT, _MAX_PAUSE_SECONDS))
 
     def _begin_epoch(self, epoch: str) -> None:
         """Starts a new epoch of the log. Records may have been lost, so all clients must reload."""
@@ -241,6 +254,8 @@ class Hub:
 
     async def _present(self, matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
         """Builds the events, and retries while a service that it needs is down."""
+        if not matches:
+            return []
         for pause in waits(maximum=2.0):
             try:
                 return await self.run(present, matches)
@@ -265,7 +280,8 @@ class Hub:
     async def _send_counts(self) -> None:
         """Sends the counts of watched tweets that changed."""
         if any(subscriber.watched_tweet_ids for subscriber in self._subscribers):
-            changed_ids, self._counted_at = await self.run(read_changed, self._counted_at)
+            changed_ids, read_until = await self.run(read_changed, self._count_changes.read_until)
+            self._count_changes.add(changed_ids, read_until)
             for id in changed_ids:
                 for subscriber in self._by_topic.get(f"watch:{id}", ()):
                     subscriber.stale_count_ids.add(id)
@@ -273,9 +289,15 @@ class Hub:
         for subscriber in self._subscribers:
             for id in () if subscriber.is_held else subscriber.stale_count_ids:
                 watchers[id].add(subscriber)
+        make_event = cache(
+            partial(
+                Event,
+                "counts",
+            )
+        )  # equal events share their text
         for subscriber, data in await self.run(present_counts, watchers) if watchers else ():
             subscriber.put_now(
-                Event("counts", data, id=None if subscriber.is_held else self._delivered_id)
+                make_event(data, id=None if subscriber.is_held else self._delivered_id)
             )
         for id, subscribers in watchers.items():
             for subscriber in subscribers:
@@ -285,7 +307,7 @@ class Hub:
         """Sends one event with the current state of each tweet whose edits were held back."""
         held_edits, self._held_edits = self._held_edits, []
         self._edited_ids = {match.record.subject_id for match in held_edits}
-        for subscriber, event in await self._present(merge_edits(held_edits)) if held_edits else ():
+        for subscriber, event in await self._present(merge_edits(held_edits)):
             subscriber.put(replace(event, id=None))
 
     async def _keep_pinging(self) -> None:

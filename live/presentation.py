@@ -3,6 +3,7 @@
 import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
+from functools import cache
 from typing import Any, NamedTuple
 
 import orjson
@@ -30,7 +31,7 @@ from grpc_services.clients import notifications
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.filters import Context
 from hydration.assembly import HydratedTweet
-from hydration.audiences import load_for_viewers
+from hydration.audiences import load_counts, load_for_viewers
 from hydration.filters import NO_FILTERS, Filters, find_filters
 from hydration.messages import is_message
 from hydration.people import serialize_people_for_viewers
@@ -92,6 +93,7 @@ def present(matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
     notification_json = _load_notifications(matches)
     unread_json = _count_unread(matches)
     requesters = _load_follow_requesters(matches)
+    abridge = cache(_abridge)
     events = []
     for id, record, subscribers in matches:
         shared_events: dict[tuple[bytes, Topics], Event] = {}  # equal events share their text
@@ -106,6 +108,8 @@ def present(matches: Sequence[MatchedRecord]) -> list[tuple[Subscriber, Event]]:
                         tweet, topics, viewer_filters, is_new=record.event == TWEET
                     )
                 data, topics = _serialize_tweet(tweet, topics)
+                if data and record.event == TWEET and subscriber.is_brief:
+                    data = abridge(data)
                 if data and record.event == TWEET and HOME in topics and key in side_talk:
                     data = data[:-1] + b',"side_talk":true}'
                 if data and REPEAT in record.topics:
@@ -153,7 +157,7 @@ def present_counts(
         id: {subscriber.viewer_id for subscriber in watchers}
         for id, watchers in subscribers.items()
     }
-    tweets = load_for_viewers(viewers)
+    tweets = load_counts(viewers)
     texts: dict[bytes, bytes] = {}  # by the tweet's JSON: a poll differs between viewers
     payloads = []
     for id, watchers in subscribers.items():
@@ -173,11 +177,17 @@ def _serialize_counts(id: int, tweet: Json) -> bytes:
 
 def _load_tweets(matches: Sequence[MatchedRecord]) -> Tweets:
     viewers: dict[int, set[int]] = {}
+    marked_for: dict[int, set[int]] = {}
     for _, record, subscribers in matches:
         if record.event in (TWEET, EDITED):
             viewer_ids = viewers.setdefault(record.subject_id, set())
             viewer_ids.update(subscriber.viewer_id for subscriber in subscribers)
-    return load_for_viewers(viewers)
+            marked_for.setdefault(record.subject_id, set()).update(
+                subscriber.viewer_id
+                for subscriber in subscribers
+                if record.event == EDITED or not subscriber.is_brief
+            )
+    return load_for_viewers(viewers, marked_for=marked_for)
 
 
 def _find_side_talk(matches: Sequence[MatchedRecord], tweets: Tweets) -> set[tuple[int, int]]:
@@ -195,7 +205,7 @@ def _find_side_talk(matches: Sequence[MatchedRecord], tweets: Tweets) -> set[tup
     viewers: dict[int, set[int]] = {}
     for (_, viewer_id), reply in replies.items():
         viewers.setdefault(reply.parent_id, set()).add(viewer_id)
-    loaded_parents = load_for_viewers(viewers)
+    loaded_parents = load_for_viewers(viewers, marked_for={})
     filters = find_filters(loaded_parents)
     parents = {
         (id, viewer_id): parent
@@ -277,6 +287,18 @@ def _serialize_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes
     elif tweet.is_for_list:
         topics = tuple(topic for topic in topics if topic != HOME)
     return tweet.json if topics else None, topics
+
+
+def _abridge(json: bytes) -> bytes:
+    """Returns the fields of a new tweet by which a client counts it."""
+    tweet = orjson.loads(json)
+    ids = {name: tweet[name] for name in ("id", "parent_id", "entry_id") if name in tweet}
+    users = {
+        name: {"username": tweet[name]["username"]}
+        for name in ("author", "reposted_by")
+        if tweet.get(name)
+    }
+    return _dump(**ids, **users)
 
 
 def _is_timeline(topic: str) -> bool:

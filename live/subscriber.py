@@ -64,6 +64,8 @@ class Subscriber:
         self.session = session
         self.client = client  # set only if the client uses a gateway's protocol
         self.viewer_id = session.viewer.id
+        self.is_brief = False  # the client only counts new tweets, and knows the earlier counts
+        self.has_left = False
         self.subscriptions: Collection[str] = ()  # the topics that the client has asked for
         self.watched_tweet_ids: Collection[int] = ()  # the tweets that the client shows
         # The watched tweets whose current counts have not been sent.
@@ -104,7 +106,7 @@ class Subscriber:
             self._arrived.clear()
             await self._arrived.wait()
         event = self._queue.popleft()
-        if event.id is None or self._was_sent(event.id):
+        if event.id is None or (event.id != self.last_id and self._was_sent(event.id)):
             return replace(event, id=self.last_id)
         self.last_id = event.id
         return event

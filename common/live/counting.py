@@ -7,9 +7,8 @@ nothing needs to be replayed.
 from collections.abc import Collection
 
 from common.live import keys
+from common.live.log import RETENTION_SECONDS
 from common.redis.scripts import Script, read_script
-
-_RETENTION_SECONDS = 60
 
 _COUNT_SCRIPT = Script(read_script("common.live/count"))
 _CHANGED_SCRIPT = Script(read_script("common.live/changed"))
@@ -17,7 +16,7 @@ _CHANGED_SCRIPT = Script(read_script("common.live/changed"))
 
 def note_changed(tweet_ids: Collection[int]) -> None:
     if tweet_ids:
-        _COUNT_SCRIPT(keys=[keys.COUNTED, keys.WAKEUPS], args=[_RETENTION_SECONDS, *tweet_ids])
+        _COUNT_SCRIPT(keys=[keys.COUNTED, keys.WAKEUPS], args=[RETENTION_SECONDS, *tweet_ids])
 
 
 def read_changed(since_ms: int) -> tuple[set[int], int]:

@@ -13,8 +13,6 @@ class Handler:
     def __init__(self, wsgi_application: Any, threads: int) -> None:
         """`threads` is the number of threads for HTTP requests and WebSocket handshakes."""
         self._http = ThreadedWSGI(wsgi_application, threads)
-        self._connect: Any = LiveConsumer.as_asgi()
-        self._connect_for_gateway: Any = GatewayConsumer.as_asgi()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] == "http":
@@ -27,8 +25,8 @@ class Handler:
         status, headers, content = await self._http.get_response(scope)
         subscriber = getattr(content, "subscriber", None)
         if subscriber is not None:
-            connect = self._connect_for_gateway if subscriber.client else self._connect
-            await connect({**scope, "subscriber": subscriber}, receive, send)
+            consumer = GatewayConsumer if subscriber.client else LiveConsumer
+            await consumer(subscriber, send).run(scope["subprotocols"], receive)
             return
         response_head = {"status": status, "headers": encode_headers(headers)}
         await send({"type": "websocket.http.response.start", **response_head})

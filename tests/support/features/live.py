@@ -106,6 +106,7 @@ class Client:
         subscribe: Sequence[str] = ("home", "notifications"),
         watch: Sequence[int] = (),
         resume: str | None = None,
+        brief: bool = False,
         says_nothing: bool = False,
         headers: Mapping[str, str] = MappingProxyType({}),
     ) -> None:
@@ -145,7 +146,13 @@ class Client:
         self.status = self.opening.get("status", 101)
         if self.status == 101 and not says_nothing:
             others = sorted({"home", "notifications"} - set(subscribe))
-            self.say(subscribe=subscribe, unsubscribe=others, watch=watched_ids, resume=resume)
+            self.say(
+                subscribe=subscribe,
+                unsubscribe=others,
+                watch=watched_ids,
+                resume=resume,
+                brief=brief,
+            )
 
     def say(self, **command: Any) -> None:
         self.say_text(json.dumps({name: value for name, value in command.items() if value}))

@@ -48,7 +48,7 @@ async function connect() {
     replies = isRefused ? [] : replyTopics();
     const subscribe = topic() ? [...topics(), ...replies] : [];
     const resume = page.position ? { resume: page.position } : {};
-    socket.send(JSON.stringify({ unsubscribe: ["home"], subscribe, watch: watchedIds(), ...resume }));
+    socket.send(JSON.stringify({ unsubscribe: ["home"], subscribe, watch: watchedIds(), brief: true, ...resume }));
   };
   resetIdleTimer();
   socket.onmessage = ({ data }) => {
