@@ -18,7 +18,7 @@ from hydration.visibility import People
 
 # The fields of a relation that the visibility rules need.
 _FACTS = ("following", "blocking", "blocked_by", "muting", "filtering", "on_exclusive_list")
-_ACCESS_FACTS = ("blocking", "blocked_by")  # these decide alone who may see a public tweet
+_BLOCK_FACTS = ("blocking", "blocked_by")  # these alone decide who may see a public tweet
 _NO_MARKS = Marks()
 _UNMARKED = mark_of(_NO_MARKS)
 _BATCH_SIZE = 300  # entries that are read at once
@@ -26,37 +26,40 @@ _BATCH_SIZE = 300  # entries that are read at once
 
 type _Viewers = Mapping[int, Collection[int]]  # by entry
 type _Results = dict[tuple[int, int], HydratedTweet]  # by entry and viewer
+type _ListMarked = Callable[[int, Entry], Collection[int]]  # the viewers whose marks are read
 
 
-def load_for_viewers(viewers: _Viewers, *, marked_for: _Viewers | None = None) -> _Results:
+def load_for_viewers(
+    viewers: _Viewers, *, marked_for: _Viewers | None = None, for_timelines: bool = True
+) -> _Results:
     """Returns the results of `hydration.read.load` for each viewer, by entry and viewer.
 
     Entries that do not exist are left out. With `marked_for`, the tweets of all other viewers look
-    as if these had no marks and no votes.
+    as if these had no marks and no votes. Without `for_timelines`, mutes and lists are not read,
+    and follows only where they decide who may see a tweet.
     """
     marked = viewers if marked_for is None else marked_for
-    return _load_in_batches(viewers, lambda id, _: marked.get(id, ()), is_for_counts=False)
+    facts = _FACTS if for_timelines else (*_BLOCK_FACTS, "filtering")
+    return _load_in_batches(viewers, lambda id, _: marked.get(id, ()), facts)
 
 
 def load_counts(viewers: _Viewers) -> _Results:
     """Works like `load_for_viewers`, but only `is_visible`, the counts and the poll are right."""
     return _load_in_batches(
-        viewers, lambda id, tweet: viewers[id] if tweet.poll else (), is_for_counts=True
+        viewers, lambda id, tweet: viewers[id] if tweet.poll else (), _BLOCK_FACTS
     )
 
 
 def _load_in_batches(
-    viewers: _Viewers, list_marked: Callable[[int, Entry], Collection[int]], *, is_for_counts: bool
+    viewers: _Viewers, list_marked: _ListMarked, facts: Collection[str]
 ) -> _Results:
     results: _Results = {}
     for entry_ids in batched(viewers, _BATCH_SIZE):
-        results |= _load({id: viewers[id] for id in entry_ids}, list_marked, is_for_counts)
+        results |= _load({id: viewers[id] for id in entry_ids}, list_marked, facts)
     return results
 
 
-def _load(
-    viewers: _Viewers, list_marked: Callable[[int, Entry], Collection[int]], is_for_counts: bool
-) -> _Results:
+def _load(viewers: _Viewers, list_marked: _ListMarked, facts: Collection[str]) -> _Results:
     shared_data = read_shared_data(list(viewers))
     pairs = list(shared_data.pairs(list(viewers)))
     marks = tweets.find_marks(
@@ -67,10 +70,8 @@ def _load(
             for viewer_id in list_marked(id, tweet)
         }
     )
-    facts: Collection[str] = _FACTS
-    if is_for_counts:
-        is_public = all(entry is tweet and not tweet.audience for _, entry, tweet in pairs)
-        facts = _ACCESS_FACTS if is_public else (*_ACCESS_FACTS, "following")
+    if any(entry is not tweet or shared_data.depends_on_viewer(tweet) for _, entry, tweet in pairs):
+        facts = sorted({*facts, "following"})
     relations = _read_relations(
         {
             (viewer_id, user_id)

@@ -15,7 +15,7 @@ from live.subscriber import TOO_SLOW, ConnectionEnded, Event, Subscriber
 
 # Events begin after the client's first message, which may say where to resume, or after this time.
 START_SECONDS = 1.0
-_STALLED_SECONDS = 30.0
+STALLED_SECONDS = 30.0
 
 
 type Message = dict[str, Any]  # of ASGI
@@ -91,17 +91,20 @@ class LiveConsumer:
         if self.timer is not None:
             self.timer.cancel()
 
-    async def read_frames(self) -> Sequence[str]:
-        """Waits for the next event. Raises `ConnectionEnded`."""
-        return ((await self.subscriber.next()).text,)
+    async def send_next(self) -> None:
+        """Waits for an event, and sends it with those behind it. Raises `ConnectionEnded`."""
+        event = await self.subscriber.next()
+        async with asyncio.timeout(STALLED_SECONDS):
+            while self.subscriber.has_waiting:
+                await self.send({"type": "websocket.send", "text": event.text, "has_more": True})
+                event = await self.subscriber.next()
+            await self.send({"type": "websocket.send", "text": event.text})
 
     async def _send_events(self, after: EventId | None) -> None:
         try:
             await self.hub.join(self.subscriber, after)
             while True:
-                for frame in await self.read_frames():
-                    async with asyncio.timeout(_STALLED_SECONDS):
-                        await self.send({"type": "websocket.send", "text": frame})
+                await self.send_next()
         except ConnectionEnded as error:
             end = error
         except TimeoutError:

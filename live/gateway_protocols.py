@@ -5,6 +5,7 @@ connection is closed and the client has to reload. A change to a timeline does n
 visibility is checked separately for each event.
 """
 
+import asyncio
 import time
 from collections.abc import AsyncIterator, Collection, Sequence
 from contextlib import suppress
@@ -16,7 +17,7 @@ from common.live import presence
 from common.live.gateway_protocols import Client
 from common.live.log import RESET
 from live.commands import count_message
-from live.consumers import LiveConsumer
+from live.consumers import STALLED_SECONDS, LiveConsumer
 from live.hub import Hub, hub
 from live.subscriber import ConnectionEnded, Event, Subscriber
 from live.views import admit, check_streaming
@@ -59,8 +60,10 @@ class GatewayConsumer(LiveConsumer):
         self.hub.subscribe(self.subscriber, topics, ())
         self.subscriber.put_now(Event("response", frames=frames))
 
-    async def read_frames(self) -> Sequence[str]:
-        return (await _next_event(self.hub, self.subscriber)).frames
+    async def send_next(self) -> None:
+        for frame in (await _next_event(self.hub, self.subscriber)).frames:
+            async with asyncio.timeout(STALLED_SECONDS):
+                await self.send({"type": "websocket.send", "text": frame})
 
 
 async def _stream(subscriber: Subscriber) -> AsyncIterator[bytes]:

@@ -3,7 +3,7 @@
 import time
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
-from functools import cache
+from functools import cache, partial
 from typing import Any, NamedTuple
 
 import orjson
@@ -178,6 +178,7 @@ def _serialize_counts(id: int, tweet: Json) -> bytes:
 def _load_tweets(matches: Sequence[MatchedRecord]) -> Tweets:
     viewers: dict[int, set[int]] = {}
     marked_for: dict[int, set[int]] = {}
+    timeline_ids = set()
     for _, record, subscribers in matches:
         if record.event in (TWEET, EDITED):
             viewer_ids = viewers.setdefault(record.subject_id, set())
@@ -187,7 +188,11 @@ def _load_tweets(matches: Sequence[MatchedRecord]) -> Tweets:
                 for subscriber in subscribers
                 if record.event == EDITED or not subscriber.is_brief
             )
-    return load_for_viewers(viewers, marked_for=marked_for)
+            if any(map(_is_timeline, set().union(*subscribers.values()))):
+                timeline_ids.add(record.subject_id)
+    in_timelines = {id: viewers.pop(id) for id in timeline_ids}
+    load = partial(load_for_viewers, marked_for=marked_for)
+    return load(in_timelines) | load(viewers, for_timelines=False)
 
 
 def _find_side_talk(matches: Sequence[MatchedRecord], tweets: Tweets) -> set[tuple[int, int]]:

@@ -98,6 +98,10 @@ class Subscriber:
     def has_ended(self) -> bool:
         return self._end is not None
 
+    @property
+    def has_waiting(self) -> bool:
+        return bool(self._queue)
+
     async def next(self) -> Event:
         """Waits for the next event. Raises `ConnectionEnded`."""
         while not self._queue:

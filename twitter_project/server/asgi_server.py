@@ -15,6 +15,7 @@ from typing import Any
 import uvicorn
 from django.conf import settings
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
+from websockets.protocol import State
 
 from twitter_project.server.http_protocol import Protocol
 
@@ -46,6 +47,13 @@ class _WebSocketProtocol(WebSocketsSansIOProtocol):
         """Pings only Mastodon's apps. Our own protocol has a keepalive event instead."""
         if self.scope["path"].startswith("/api/"):
             super().start_keepalive()
+
+    async def send(self, message: Any) -> None:
+        """Holds a message with `has_more` back until the next, which saves a system call."""
+        if message.get("has_more") and self.conn.state is State.OPEN and not self.disconnected:
+            self.conn.send_text(message["text"].encode())
+        else:
+            await super().send(message)
 
 
 def serve(

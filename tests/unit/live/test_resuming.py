@@ -113,7 +113,7 @@ def test_a_client_that_stops_reading_is_dropped_and_resumes(
     post: Callable[..., list[int]],
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr("live.consumers._STALLED_SECONDS", 0.05)
+    monkeypatch.setattr("live.consumers.STALLED_SECONDS", 0.05)
     client = Client(process, bob)
     client.next()
     client.stop_reading()
