@@ -26,7 +26,7 @@ class Handler:
         subscriber = getattr(content, "subscriber", None)
         if subscriber is not None:
             consumer = GatewayConsumer if subscriber.client else LiveConsumer
-            await consumer(subscriber, send).run(scope["subprotocols"], receive)
+            await consumer(subscriber, send).run(scope.get("subprotocols", ()), receive)
             return
         response_head = {"status": status, "headers": encode_headers(headers)}
         await send({"type": "websocket.http.response.start", **response_head})

@@ -17,6 +17,7 @@ from django.conf import settings
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 from websockets.protocol import State
 
+from twitter_project.server.accepting import Acceptor
 from twitter_project.server.http_protocol import Protocol
 
 _BACKLOG = 1024
@@ -29,6 +30,19 @@ class Server(uvicorn.Server):
     """Sleeps until a signal arrives. uvicorn's own server polls ten times a second."""
 
     _wake_up: Callable[[], object] | None = None
+
+    async def startup(self, sockets: list[socket.socket] | None = None) -> None:
+        await super().startup([])
+        make_protocol = partial(Protocol, self.config, self.server_state, self.lifespan.state)
+        self._acceptors = []
+        for listener in sockets or ():
+            listener.listen(_BACKLOG)
+            self._acceptors.append(Acceptor(listener, make_protocol))
+
+    async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
+        for acceptor in self._acceptors:
+            acceptor.close()
+        await super().shutdown(sockets)
 
     async def main_loop(self) -> None:
         signalled = asyncio.Event()
@@ -73,7 +87,6 @@ def configure(application: Any) -> uvicorn.Config:
     return uvicorn.Config(
         application,
         access_log=False,
-        backlog=_BACKLOG,
         http=Protocol,
         lifespan="off",
         log_config=None,

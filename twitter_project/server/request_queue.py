@@ -17,11 +17,14 @@ log = logging.getLogger(__name__)
 MAX_WAITING = 2000
 # A read is refused at once if it would wait longer. That keeps the queue short for the others.
 MAX_EXPECTED_READ_SECONDS = 3.0
+# After a restart, all open pages ask for a ticket at once. They try again by themselves.
+MAX_WAITING_FOR_TICKET = 16
 _LOG_INTERVAL_SECONDS = 60
 
 
 class Kind(Enum):
-    READ = auto()  # is refused first
+    TICKET = auto()  # for live updates; is refused first
+    READ = auto()  # is refused next
     FILE = auto()  # is cheap, and a page that was served needs it
     WRITE = auto()  # runs even if its client has left
 
@@ -49,7 +52,8 @@ class RequestQueue:
         `receive` reports a disconnect. It must be None if somebody else still needs its messages.
         """
         max_seconds = MAX_EXPECTED_READ_SECONDS if kind is Kind.READ else self._max_wait_seconds
-        if self.pool.waiting_count >= MAX_WAITING or self.pool.estimate_wait() > max_seconds:
+        max_waiting = MAX_WAITING_FOR_TICKET if kind is Kind.TICKET else MAX_WAITING
+        if self.pool.waiting_count >= max_waiting or self.pool.estimate_wait() > max_seconds:
             raise self._report_refusal()
         call = self.pool.run(respond)
         if not self.pool.is_waiting(call):

@@ -99,7 +99,7 @@ class ThreadedWSGI:
                 return self._uploads, Kind.WRITE
             if receiving.has_password(content) or receiving.has_password(scope["query_string"]):
                 return self._passwords, Kind.WRITE
-            return self._requests, Kind.WRITE
+            return self._requests, Kind.TICKET if path == "/ticket" else Kind.WRITE
         if path in self._probes:
             return self._probes[path], Kind.READ
         if self._file_paths.search(path):

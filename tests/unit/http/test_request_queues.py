@@ -70,6 +70,19 @@ def test_reads_are_refused_before_writes_and_files(monkeypatch: pytest.MonkeyPat
     play(story)
 
 
+def test_tickets_are_refused_before_reads(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(request_queue, "MAX_WAITING_FOR_TICKET", 1)
+
+    async def story(site: Site) -> None:
+        site.ask("GET /?hold")
+        _, ticket, last = map(site.ask, ("GET /first", "POST /ticket", "GET /home"))
+        assert await ticket.read_status() == 503
+        site.release.set()
+        assert await last.read_status() == 200
+
+    play(story)
+
+
 def test_a_full_queue_counts_each_refusal_and_logs_once(
     monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
