@@ -46,7 +46,6 @@ INSTALLED_APPS = [
     "django.contrib.messages",
     "django.contrib.sessions",
     "django.contrib.staticfiles",
-    "channels",
     "django_otp",
     "django_otp.plugins.otp_totp",
     "django_htmx",
