@@ -60,3 +60,13 @@ def test_conversations_keep_replies_to_members_and_join_threads(
     assert read(reader, list_id, view="conversations", cursor=cursor) == ([question, reply], None)
     assert read(reader, list_id) == ([second, first, side_talk, reply, question], None)
     assert stranger.client.get(f"/lists/{list_id}/feed?view=conversations").status_code == 404
+
+
+def test_a_crowded_conversation_leaves_room_on_a_list(alice: User, bob: User, carol: User) -> None:
+    other, question = write(alice).id, write(alice).id
+    replies = [Person(carol).reply(question) for _ in range(12)]
+    reader = Person(bob)
+
+    page = read(reader, reader.make_list(alice, carol), view="conversations", limit=2)
+
+    assert page == ([question, *replies[-4:], other], None)

@@ -142,3 +142,20 @@ def test_a_public_site_has_neither_tabs_nor_a_list_of_members(settings, visit, a
 
     assert not re.search("data-tab|/members", browser.get("/home?tab=everybody").text)
     assert browser.get("/members").status_code == 404
+
+
+def test_five_hundred_replies_leave_all_other_posts_in_their_order(visit, alice, bob, carol):
+    question, others, replies = write(alice), [], []
+    for _ in range(25):
+        others.insert(0, write(alice).id)
+        replies += [reply(bob, question).id for _ in range(20)]
+    browser = visit(carol)
+
+    first = browser.get("/home")
+    second = browser.get(find_next(first))
+
+    assert list_ids(first) == [question.id, *replies[-4:], *others[:19]]
+    assert [id for id in list_ids(second) if id not in replies] == others[19:]
+    assert len(list_ids(second)) == len(others[19:]) + 4
+    for page in (first, second):
+        assert page.text.count(f'href="/t/{question.id}">Show more replies') == 1
