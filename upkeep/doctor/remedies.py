@@ -18,7 +18,7 @@ RESTART_REMEDY = (
 def fit_to_processes(remedy: str) -> str:
     """Returns a remedy that names a `run_…` command only if the site has separate processes.
 
-    Without RabbitMQ, one process runs the relay, the workers and the live updates.
+    Without RabbitMQ, one service runs the relay, the workers and the live updates.
     """
     return remedy if settings.RABBITMQ_URL else RESTART_REMEDY
 
