@@ -5,8 +5,9 @@ from contextlib import suppress
 
 from django.contrib.auth.hashers import BCryptSHA256PasswordHasher
 
-# A hash gets a tenth of a core that another thread wants too, and all of an idle core.
-_NICENESS = 10
+# A hash gets a quarter of a core that another thread wants too, and all of an idle core. With less,
+# other programs on the same machine would starve the log-ins.
+_NICENESS = 5
 
 
 class LowPriorityBCrypt(BCryptSHA256PasswordHasher):

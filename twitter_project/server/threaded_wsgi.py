@@ -29,8 +29,10 @@ from twitter_project.server.wsgi_environ import make_environ
 SEND_WHOLE = "microblog.send_whole"
 
 MAX_WAIT_SECONDS = 10.0
-# Log-ins and uploads come in bursts, and apps do not repeat them. Proxies often wait for a minute.
-_MAX_LONG_WAIT_SECONDS = 50.0
+# Log-ins and uploads come in bursts, and apps do not repeat them. With their work, both stay below
+# the two minutes that deploy/stack/haproxy.cfg allows for pages and uploads.
+_MAX_PASSWORD_WAIT_SECONDS = 90.0
+_MAX_UPLOAD_WAIT_SECONDS = 50.0
 # Each of these threads may hold a connection to the database.
 _FILE_THREADS = 4
 _PASSWORD_THREADS = 3
@@ -47,14 +49,17 @@ class ThreadedWSGI:
     def __init__(self, application: Application, threads: int) -> None:
         self._application = application
         short_queue = partial(RequestQueue, max_wait_seconds=MAX_WAIT_SECONDS)
-        long_queue = partial(RequestQueue, max_wait_seconds=_MAX_LONG_WAIT_SECONDS)
         self._requests = short_queue("request", threads=threads)
         self._files = short_queue("file", threads=_FILE_THREADS)
         self._probes = {
             path: short_queue(path.lstrip("/"), threads=_PROBE_THREADS) for path in _PROBE_PATHS
         }
-        self._passwords = long_queue("password", threads=_PASSWORD_THREADS)
-        self._uploads = long_queue("upload", threads=media.MAX_ARRIVING_UPLOADS)
+        self._passwords = RequestQueue(
+            "password", threads=_PASSWORD_THREADS, max_wait_seconds=_MAX_PASSWORD_WAIT_SECONDS
+        )
+        self._uploads = RequestQueue(
+            "upload", threads=media.MAX_ARRIVING_UPLOADS, max_wait_seconds=_MAX_UPLOAD_WAIT_SECONDS
+        )
         self._file_paths = re.compile(settings.FILE_PATHS)
         self._drop_lock = asyncio.Lock()
 

@@ -29,5 +29,5 @@ def test_only_the_hash_has_a_lower_priority(monkeypatch: pytest.MonkeyPatch) -> 
     monkeypatch.setattr(bcrypt, "hashpw", record)
 
     assert check_password("secret", make_password("secret"))
-    assert seen == [min(usual + 10, 19)] * 2
+    assert seen == [min(usual + 5, 19)] * 2
     assert os.nice(0) == usual
