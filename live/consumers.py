@@ -1,10 +1,12 @@
 """The WebSocket of live updates. `live.commands` reads the client's messages."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from typing import Any
 
+from channels.consumer import get_handler_name
+from channels.exceptions import StopConsumer
+from channels.generic.websocket import AsyncWebsocketConsumer
 from django.conf import settings
 
 from live.authentication import PROTOCOL
@@ -18,43 +20,38 @@ START_SECONDS = 1.0
 STALLED_SECONDS = 30.0
 
 
-type Message = dict[str, Any]  # of ASGI
-
-
-class LiveConsumer:
+class LiveConsumer(AsyncWebsocketConsumer):
     """Serves a client that the handshake (`live.views.LiveView`) has authenticated."""
 
-    def __init__(self, subscriber: Subscriber, send: Callable[[Message], Awaitable[None]]) -> None:
+    def __init__(self, subscriber: Subscriber) -> None:
+        super().__init__()
         self.subscriber = subscriber
         self.hub = hub()
-        self.send = send
         self.timer: asyncio.TimerHandle | None = None
         self.send_task: asyncio.Task[None] | None = None
 
-    async def run(
-        self, protocols: Sequence[str], receive: Callable[[], Awaitable[Message]]
-    ) -> None:
-        """Returns when the connection has closed. `protocols` are those that the client offers."""
+    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         try:
-            while (message := await receive())["type"] != "websocket.disconnect":
-                if message["type"] == "websocket.connect":
-                    await self.accept(protocols)
-                else:
-                    await self._receive(
-                        (message.get("text") or "").encode() or message.get("bytes") or b""
-                    )
+            await super().__call__(scope, receive, send)
         finally:
             self._stop_timer()
             if self.send_task is not None:
                 self.send_task.cancel()
             self.hub.leave(self.subscriber)
 
-    async def accept(self, protocols: Sequence[str]) -> None:
-        subprotocol = PROTOCOL if PROTOCOL in protocols else None
-        await self.send({"type": "websocket.accept", "subprotocol": subprotocol})
+    async def dispatch(self, message: dict[str, Any]) -> None:
+        """Skips Channels' check of database connections, which takes a thread for each message."""
+        await getattr(self, get_handler_name(message))(message)
+
+    async def connect(self) -> None:
+        await self.accept(PROTOCOL if PROTOCOL in self.scope["subprotocols"] else None)
         self.timer = asyncio.get_running_loop().call_later(START_SECONDS, self._start, None)
 
-    async def _receive(self, content: bytes) -> None:
+    async def websocket_disconnect(self, message: object) -> None:
+        raise StopConsumer
+
+    async def receive(self, text_data: str | None = None, bytes_data: bytes | None = None) -> None:
+        content = (text_data or "").encode() or bytes_data or b""
         if self.subscriber.has_ended:
             return  # ignore the messages that were still queued
         if len(content) > settings.MAX_BODY_BYTES:
@@ -96,9 +93,10 @@ class LiveConsumer:
         event = await self.subscriber.next()
         async with asyncio.timeout(STALLED_SECONDS):
             while self.subscriber.has_waiting:
-                await self.send({"type": "websocket.send", "text": event.text, "has_more": True})
+                message = {"type": "websocket.send", "text": event.text, "has_more": True}
+                await self.base_send(message)
                 event = await self.subscriber.next()
-            await self.send({"type": "websocket.send", "text": event.text})
+            await self.send(text_data=event.text)
 
     async def _send_events(self, after: EventId | None) -> None:
         try:
@@ -114,4 +112,4 @@ class LiveConsumer:
         finally:
             self.hub.leave(self.subscriber)
         with suppress(OSError):  # the call may block if the client is not reading
-            await self.send({"type": "websocket.close", "code": end.code, "reason": end.reason})
+            await self.close(code=end.code, reason=end.reason)

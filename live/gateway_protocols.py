@@ -44,11 +44,9 @@ def connect(request: HttpRequest, client: Client) -> GatewayStream:
 
 
 class GatewayConsumer(LiveConsumer):
-    async def accept(self, protocols: Sequence[str]) -> None:
+    async def connect(self) -> None:
         assert self.subscriber.client
-        await self.send(
-            {"type": "websocket.accept", "subprotocol": self.subscriber.client.subprotocol}
-        )
+        await self.accept(self.subscriber.client.subprotocol)
         self._start(None)
 
     async def handle(self, content: bytes) -> None:
@@ -63,7 +61,7 @@ class GatewayConsumer(LiveConsumer):
     async def send_next(self) -> None:
         for frame in (await _next_event(self.hub, self.subscriber)).frames:
             async with asyncio.timeout(STALLED_SECONDS):
-                await self.send({"type": "websocket.send", "text": frame})
+                await self.send(text_data=frame)
 
 
 async def _stream(subscriber: Subscriber) -> AsyncIterator[bytes]:

@@ -25,8 +25,8 @@ class Handler:
         status, headers, content = await self._http.get_response(scope)
         subscriber = getattr(content, "subscriber", None)
         if subscriber is not None:
-            consumer = GatewayConsumer if subscriber.client else LiveConsumer
-            await consumer(subscriber, send).run(scope.get("subprotocols", ()), receive)
+            consumer: Any = GatewayConsumer if subscriber.client else LiveConsumer
+            await consumer(subscriber)(scope, receive, send)
             return
         response_head = {"status": status, "headers": encode_headers(headers)}
         await send({"type": "websocket.http.response.start", **response_head})
