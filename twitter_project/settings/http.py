@@ -62,7 +62,7 @@ WHITENOISE_MIMETYPES = {"prefetch_rules.json": "application/speculationrules+jso
 RATES: dict[str, str | None] = {
     scope: env.str(f"{scope.upper()}_RATE", rate)
     for scope, rate in {
-        "address": "6000/min",  # all requests of one IP address; files have ten times as many
+        "address": "12000/min",  # all requests of one IP address; files have ten times as many
         # These limits apply by user, by IP address for anonymous clients, or by session where a
         # refresh token is sent.
         "read": "600/min",
