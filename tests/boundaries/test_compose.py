@@ -27,7 +27,7 @@ SITE_FILES = ("docker-compose.yml", "docker-compose.cluster.yml", "deploy/one-se
 # The variables of the manual that `.env` must not change: the Compose file lays out the processes.
 _OF_THE_LAYOUT = re.compile(
     r"\w+_DATABASE_URL|\w+_GRPC(_LISTEN)?|GRPC_TLS_\w+|ENV_FILE|SINGLE_PROCESS|PORT|DATA_DIR|LIVELY"
-    r"|OTEL_SERVICE_NAME|BACKUP_DIR"
+    r"|WEB_WORKERS|OTEL_SERVICE_NAME|BACKUP_DIR"
 )
 
 

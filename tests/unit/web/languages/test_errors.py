@@ -25,7 +25,7 @@ from web.pages.field_errors import describe_problem
 
 pytestmark = pytest.mark.usefixtures("generated_language")
 
-SERVICES = ("accounts", "notifications")  # `transport` serves these
+SERVICES = ("accounts", "notifications", "tweets")  # `transport` serves these
 LONG_NAME = "x" * 51
 TOO_LONG = "must have at most {max_length} characters"
 
