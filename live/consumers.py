@@ -93,7 +93,7 @@ class LiveConsumer(AsyncWebsocketConsumer):
         event = await self.subscriber.next()
         async with asyncio.timeout(STALLED_SECONDS):
             while self.subscriber.has_waiting:
-                message = {"type": "websocket.send", "text": event.text, "has_more": True}
+                message: Any = {"type": "websocket.send", "text": event.text, "has_more": True}
                 await self.base_send(message)
                 event = await self.subscriber.next()
             await self.send(text_data=event.text)

@@ -236,6 +236,7 @@ class Browser(Member):
         command = {
             "unsubscribe": ["home"],
             "subscribe": re.findall(r'data-(?:also-)?live="([^"]+)"', page),
+            "brief": True,
             "watch": list(dict.fromkeys(re.findall(r'data-actions="(\d+)"', page)))[-100:],
             **({"resume": position} if position else {}),
         }
