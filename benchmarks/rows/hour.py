@@ -30,6 +30,7 @@ _BARE_REQUESTS = 2000
 # The search for the ceiling raises the rate by this step, and waits before it measures.
 _RATE_STEP, _SETTLING_SECONDS, _STEP_SECONDS = 5, 15, 30
 _MAX_P99_MS = 1000
+_MIN_PACE = 0.85  # actions arrive at random, so a period may have fewer than its share
 
 
 def prepare(testbed: Testbed) -> Comparison:
@@ -91,11 +92,11 @@ def prepare_ceiling(testbed: Testbed, *, workers: int) -> Comparison:
 
 
 def _carries(school: School, rate: int) -> bool:
-    """Gives the rate a second chance, because other work may have disturbed the first."""
     school.set_rate(rate)
     time.sleep(_SETTLING_SECONDS)
-    periods = (school.watch(_STEP_SECONDS) for _ in range(2))
-    return any(period.p99_ms < _MAX_P99_MS and not period.errors for period in periods)
+    period = school.watch(_STEP_SECONDS)
+    has_kept_pace = period.actions >= _MIN_PACE * rate * _STEP_SECONDS
+    return period.p99_ms < _MAX_P99_MS and not period.errors and has_kept_pace
 
 
 def _start(testbed: Testbed, *, workers: int) -> School:
