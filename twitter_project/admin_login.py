@@ -89,6 +89,7 @@ class SignInForm(AdminAuthenticationForm):
                 account=account,
                 ip_address=client_address(self.request),
                 password=self.cleaned_data["password"],
+                exists=False,  # the admin's log-in gets no spare attempts
             ):
                 self._check()
         except TooMany as error:

@@ -38,6 +38,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.passwords import normalize_password
 from common.errors import Forbidden, TooMany, Unauthenticated
 from common.http.throttling import (
     count_owner,
@@ -92,13 +93,15 @@ def limit_attempts(
         yield attempt  # no rate limit is configured
         return
     result = take(buckets)
+    wait = result.wait
     other_buckets = [bucket for bucket in buckets if bucket.scope != "guess_address"]
     if not result.tokens and exists and other_buckets != buckets and _has_spares(ip_address):
         buckets = _make_buckets("guess_spare", f"{account} {ip_address}") + other_buckets
         result = take(buckets)
+        wait = min(wait, result.wait)
     if not result.tokens:
-        message = _describe_wait(math.ceil(result.wait / 60), is_code=is_code)
-        raise TooMany(message, retry_after=math.ceil(result.wait))
+        message = _describe_wait(math.ceil(wait / 60), is_code=is_code)
+        raise TooMany(message, retry_after=math.ceil(wait))
     try:
         yield attempt
     except _FAILURES:
@@ -145,7 +148,7 @@ def _buckets(
     """
     buckets = _make_buckets("guess", f"{account} {ip_address}")
     if password:
-        name = digest(f"password {password}")[:_PASSWORD_DIGITS]
+        name = digest(f"password {normalize_password(password)}")[:_PASSWORD_DIGITS]
         buckets += _make_address_buckets("guess_password", ip_address, suffix=f" {name}")
     if _is_known(account, ip_address):
         return buckets

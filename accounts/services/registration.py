@@ -92,16 +92,8 @@ def create_account(
         check_invitation(invitation)
     permissions.register.check(registration=registration, is_invited=bool(invitation))
     check_domain(email)
-    # An invitation has its own limit, and a provider's member can register only once. A refusal
-    # always counts, because it reveals that an e-mail address has an account.
-    is_vouched_for = bool(invitation or (claims and claims.is_member))
-    try:
-        _refuse_taken(email, username, claims)  # before the costly hash
-    except Conflict:
-        _check_rate(ip_address)
-        raise
-    if not is_vouched_for:
-        _check_rate(ip_address)
+    _check_rate(ip_address)  # for the invited too, because a refusal reveals an account
+    _refuse_taken(email, username, claims)  # before the costly hash
     if password is not None:
         passwords.check_new(password, User(username=username), field="password")
     if registration == "approval" and not invitation:
@@ -116,6 +108,8 @@ def create_account(
 
     mail = None
     if not (claims and claims.verifies(email)):
+        # An invitation has its own limit, and a provider's member can register only once.
+        is_vouched_for = bool(invitation or (claims and claims.is_member))
         counted_ip_address = None if is_vouched_for else ip_address
         with suppress(TooMany):  # register anyway; the user can request the confirmation mail later
             check_mail_rate(email=email, username=username, ip_address=counted_ip_address)

@@ -88,9 +88,10 @@ def test_an_account_on_an_open_site_earns_no_spare_attempts(
 
 
 def test_an_invitation_admits_as_many_as_it_says(api: APIClient, rates: Rates) -> None:
-    rates(**DEFAULTS | {"register": "2/hour"})
-    code = Invitation.objects.create(max_uses=5).code
-    assert [register(api, f"pupil{n}", invitation=code) for n in range(6)] == [200] * 5 + [422]
+    rates(**DEFAULTS)
+    code = Invitation.objects.create(max_uses=100).code
+    statuses = [register(api, f"pupil{n}", invitation=code) for n in range(101)]
+    assert statuses == [200] * 100 + [422]
 
 
 def test_an_invitation_does_not_lift_the_limit_on_probing_for_accounts(
@@ -99,7 +100,7 @@ def test_an_invitation_does_not_lift_the_limit_on_probing_for_accounts(
     rates(**DEFAULTS | {"register": "2/hour"})
     code = Invitation.objects.create().code
     assert [register(api, "alice", invitation=code) for _ in range(3)] == [409, 409, 429]
-    assert register(api, "pupil", invitation=code) == 200
+    assert register(api, "pupil", invitation=code) == 429
 
 
 @pytest.mark.parametrize("path", ["/login", "/register", "/api/v2/instance"])
