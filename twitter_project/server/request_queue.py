@@ -17,15 +17,17 @@ log = logging.getLogger(__name__)
 MAX_WAITING = 2000
 # A read is refused at once if it would wait longer. That keeps the queue short for the others.
 MAX_EXPECTED_READ_SECONDS = 3.0
-# After a restart, all open pages ask for a ticket at once. They try again by themselves.
-MAX_WAITING_FOR_TICKET = 16
+# After a restart, all open pages ask for a ticket at once, and other servers' activities can be
+# large. Both kinds of senders try again by themselves.
+MAX_WAITING_FOR_REPEATED = 16
 _LOG_INTERVAL_SECONDS = 60
 
 
 class Kind(Enum):
-    TICKET = auto()  # for live updates; is refused first
+    REPEATED = auto()  # a ticket for live updates, or a large activity; is refused first
     READ = auto()  # is refused next
     FILE = auto()  # is cheap, and a page that was served needs it
+    PASSWORD = auto()  # is dropped if its client has left, because its hash is costly
     WRITE = auto()  # runs even if its client has left
 
 
@@ -34,7 +36,7 @@ class Busy(Exception):
 
 
 class Abandoned(Exception):
-    """The client of a read has left before the read began."""
+    """The client has left before its request began, and the request is dropped."""
 
 
 class RequestQueue:
@@ -52,7 +54,7 @@ class RequestQueue:
         `receive` reports a disconnect. It must be None if somebody else still needs its messages.
         """
         max_seconds = MAX_EXPECTED_READ_SECONDS if kind is Kind.READ else self._max_wait_seconds
-        max_waiting = MAX_WAITING_FOR_TICKET if kind is Kind.TICKET else MAX_WAITING
+        max_waiting = MAX_WAITING_FOR_REPEATED if kind is Kind.REPEATED else MAX_WAITING
         if self.pool.waiting_count >= max_waiting or self.pool.estimate_wait() > max_seconds:
             raise self._report_refusal()
         call = self.pool.run(respond)

@@ -53,6 +53,20 @@ def test_only_an_abandoned_write_outlasts_the_time_limit(monkeypatch: pytest.Mon
     play(story)
 
 
+def test_an_abandoned_log_in_is_dropped() -> None:
+    async def story(site: Site) -> None:
+        for _ in range(3):
+            site.ask("POST /?hold", b"password=secret")
+        abandoned = site.ask("POST /abandoned", b"password=secret")
+        abandoned.leave()
+        assert await abandoned.read_status() is None
+        site.release.set()
+        assert await site.ask("POST /login", b"password=secret").read_status() == 200
+        assert site.served == ["/login"]
+
+    play(story)
+
+
 def test_reads_are_refused_before_writes_and_files(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(request_queue, "MAX_EXPECTED_READ_SECONDS", 0)
 
@@ -71,7 +85,7 @@ def test_reads_are_refused_before_writes_and_files(monkeypatch: pytest.MonkeyPat
 
 
 def test_tickets_are_refused_before_reads(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(request_queue, "MAX_WAITING_FOR_TICKET", 1)
+    monkeypatch.setattr(request_queue, "MAX_WAITING_FOR_REPEATED", 1)
 
     async def story(site: Site) -> None:
         site.ask("GET /?hold")
@@ -114,6 +128,8 @@ def test_a_probe_does_not_wait_for_other_requests(path: str) -> None:
     ("path", "body", "content_type"),
     [
         ("/login", b"email=alice&password=secret", FORM),
+        ("/login", b"email=alice&pass%77ord=secret", FORM),
+        ("/users/login", rb'{"pass\u0077ord": "secret"}', JSON),
         ("/forgot", b"new_password=secret&link=x", FORM),
         ("/admin/password_change/", b"new_password1=secret", FORM),
         ("/users/login", b'{"email": "alice", "password": "secret"}', JSON),
