@@ -177,8 +177,8 @@ def remember_unread_chats(
 
 def recall_unread_chats(request: Request) -> bool | None:
     """Returns whether the visitor has unread chats, or None if no cookie says so."""
-    user_id, _, has_unread = request.COOKIES.get(_CHATS_COOKIE, "").partition(".")
-    return has_unread == "1" if user_id == str(request.viewer_id) else None
+    meanings = {f"{request.viewer_id}.1": True, f"{request.viewer_id}.0": False}
+    return meanings.get(request.COOKIES.get(_CHATS_COOKIE, ""))
 
 
 def remember_defaults(response: HttpResponse, defaults: Defaults) -> None:
