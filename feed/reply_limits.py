@@ -9,7 +9,8 @@ from hydration.assembly import HydratedTweet
 from hydration.replies import find_reply
 
 # A page takes replies of a conversation until it has this many. An author's own thread does not
-# count, because `feed.reading_order` shortens it.
+# count, because `feed.reading_order` shortens it. It is left out like any other reply once the
+# conversation is crowded.
 MAX_REPLIES = 4
 
 
