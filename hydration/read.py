@@ -246,9 +246,9 @@ class _Reader:
             return
         marks_hash = HashFields(marks_key(viewer_id), ids)
         lease = take_lease((), [marks_hash])
-        found = find_marks([MarkKey(id, viewer_id) for id in ids])
+        marks_by_key = find_marks([MarkKey(id, viewer_id) for id in ids])
         marks = dict.fromkeys(ids, _UNMARKED)
-        marks |= {key.tweet_id: mark_of(value) for key, value in found.items()}
+        marks |= {key.tweet_id: mark_of(value) for key, value in marks_by_key.items()}
         page.marks |= marks
         fill(lease, {}, {marks_hash.name: marks})
 

@@ -51,7 +51,7 @@ REQUESTS_REFUSED = Counter(
     "microblog_requests_refused_total", "Requests that got 503 from a busy process", ["queue"]
 )
 REQUESTS_ABANDONED = Counter(
-    "microblog_requests_abandoned_total", "Reads whose client left while they waited for a thread"
+    "microblog_requests_abandoned_total", "Waiting requests that were dropped as their client left"
 )
 UPLOADED_BYTES = Counter("microblog_uploaded_bytes_total", "Bytes that uploads brought")
 UPLOADS_REFUSED = Counter(

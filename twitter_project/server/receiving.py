@@ -16,8 +16,8 @@ _PASSWORD_PATTERNS = (
     re.compile(rb"(?:^|&)\w{0,20}password\d?=[^&]"),
     re.compile(rb'"\w{0,20}password\d?"(?:\s{0,8}:\s{0,8}"[^"]|\r\n)'),
 )
-# No browser escapes an ASCII letter, but the view would accept such a field's name.
-_ESCAPED_LETTER_PATTERN = re.compile(rb"(?:%|\\u00)(6[1-9a-f]|7[0-9a])", re.IGNORECASE)
+# No browser escapes an ASCII letter, but a field's name could hide from these patterns that way.
+_ESCAPED_LETTER_PATTERN = re.compile(rb"(?:%|\\u00)(?:6[1-9a-f]|7[0-9a])", re.IGNORECASE)
 
 
 def has_file(body: bytes) -> bool:
@@ -29,7 +29,8 @@ def has_password(body: bytes) -> bool:
 
     The field's name decides, so no route can be forgotten. A wrong result only picks another queue.
     """
-    body = _ESCAPED_LETTER_PATTERN.sub(lambda match: bytes.fromhex(match[1].decode()), body)
+    if _ESCAPED_LETTER_PATTERN.search(body):
+        return True
     return b"password" in body and any(pattern.search(body) for pattern in _PASSWORD_PATTERNS)
 
 

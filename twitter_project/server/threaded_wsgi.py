@@ -102,11 +102,12 @@ class ThreadedWSGI:
         if scope["method"] not in _READ_METHODS:
             if is_upload and receiving.has_file(content):
                 return self._uploads, Kind.WRITE
+            if path.startswith("/ap/"):
+                is_large = len(content) > settings.MAX_BODY_BYTES
+                return self._requests, Kind.REPEATED if is_large else Kind.WRITE
             if receiving.has_password(content) or receiving.has_password(scope["query_string"]):
                 return self._passwords, Kind.PASSWORD
-            is_large_activity = path.startswith("/ap/") and len(content) > settings.MAX_BODY_BYTES
-            is_repeated = path == "/ticket" or is_large_activity
-            return self._requests, Kind.REPEATED if is_repeated else Kind.WRITE
+            return self._requests, Kind.REPEATED if path == "/ticket" else Kind.WRITE
         if path in self._probes:
             return self._probes[path], Kind.READ
         if self._file_paths.search(path):
