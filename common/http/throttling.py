@@ -136,6 +136,8 @@ class LocalTokens:
 
 
 def _batch_size(rate: Rate) -> int:
+    if rate.seconds >= 24 * 3600:  # the tokens that other workers hold would be missed for hours
+        return 1
     return max(1, min(_MAX_BATCH_SIZE, rate.tokens // _BATCHES_IN_BUCKET))
 
 
