@@ -299,11 +299,11 @@ def test_the_number_of_queries_does_not_grow_with_a_thread_or_a_list(
             services.repost(tweet_id=reply.id, user_id=alice.id)
         claims.empty_redis(redis_client())
         # the tweet and the replies, each by id and whole; twice people and their relations
-        with django_assert_num_queries(10):
+        with django_assert_num_queries(8):
             assert as_bob.get(f"/tweet/{tweet.id}").status_code == 200
         claims.empty_redis(redis_client())
         # the author and the relation, pins, entries, tweets, originals, people, relations
-        with django_assert_num_queries(10):
+        with django_assert_num_queries(9):
             assert as_bob.get(f"/users/{alice.id}/tweets").status_code == 200
 
 

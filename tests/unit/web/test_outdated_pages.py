@@ -222,7 +222,7 @@ def test_every_form_names_its_version() -> None:
     ]
 
     # The first form goes to an app. The others repeat the fields of a submitted form.
-    assert lacking == ["authorize.html", "error.html", "unsent.html"]
+    assert lacking == ["authorize.html", "back_soon.html", "error.html", "unsent.html"]
 
 
 def test_every_typed_text_is_given_back_except_these() -> None:
