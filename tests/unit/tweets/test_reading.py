@@ -303,7 +303,7 @@ def test_the_number_of_queries_does_not_grow_with_a_thread_or_a_list(
             assert as_bob.get(f"/tweet/{tweet.id}").status_code == 200
         claims.empty_redis(redis_client())
         # the author and the relation, pins, entries, tweets, originals, people, relations
-        with django_assert_num_queries(9):
+        with django_assert_num_queries(8):
             assert as_bob.get(f"/users/{alice.id}/tweets").status_code == 200
 
 
