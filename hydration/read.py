@@ -6,14 +6,14 @@ corrupt, refuses writes or is down, the services are called.
 """
 
 import logging
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from contextlib import suppress
 from typing import Protocol, cast
 
 from common.errors import OUTAGES, Unavailable, no_such
 from common.observability.metrics import FRAGMENTS_MISSED, FRAGMENTS_READ
 from grpc_services.clients import accounts, tweets
-from grpc_services.clients.tweets import MarkKey, Marks, Tweet
+from grpc_services.clients.tweets import Tweet
 from hydration import fragments
 from hydration.assembly import HydratedTweet, PageData, assemble_cached
 from hydration.codec import (
@@ -40,8 +40,6 @@ from hydration.leases import HashFields, fill, take_lease
 from hydration.polls import find_ballot
 from hydration.visibility import NO_RELATION, People, audience_of
 
-_UNMARKED = mark_of(Marks())
-
 log = logging.getLogger(__name__)
 
 
@@ -51,15 +49,8 @@ class GetTweets(Protocol):
     def __call__(self, entry_ids: Collection[int], *, viewer_id: int | None) -> list[Tweet]: ...
 
 
-type FindMarks = Callable[[Collection[MarkKey]], dict[MarkKey, Marks]]
-
-
 def load(
-    entry_ids: Sequence[int],
-    *,
-    viewer_id: int | None,
-    get_tweets: GetTweets | None = None,
-    find_marks: FindMarks = tweets.find_marks,
+    entry_ids: Sequence[int], *, viewer_id: int | None, get_tweets: GetTweets | None = None
 ) -> list[HydratedTweet]:
     """Returns the entries that exist, in the order given.
 
@@ -73,9 +64,7 @@ def load(
     except OUTAGES as error:
         log.warning("the cache is down: %s", error)
         return _Reader(viewer_id, is_cacheable=False, get_tweets=get_tweets).read(entry_ids)
-    return complete(
-        entry_ids, values, viewer_id=viewer_id, get_tweets=get_tweets, find_marks=find_marks
-    )
+    return complete(entry_ids, values, viewer_id=viewer_id, get_tweets=get_tweets)
 
 
 def complete(
@@ -84,7 +73,6 @@ def complete(
     *,
     viewer_id: int | None,
     get_tweets: GetTweets | None = None,
-    find_marks: FindMarks = tweets.find_marks,
 ) -> list[HydratedTweet]:
     """Works like `load`, starting from the values that `fragments.fetch` returned."""
     rows = rows_of(values)
@@ -95,7 +83,6 @@ def complete(
     reader = _Reader(viewer_id, get_tweets=get_tweets)
     for entry_id, row in zip(entry_ids, rows, strict=True):
         reader.page.add(entry_id, CachedEntry._make(row))
-    reader.read_only_marks(entry_ids, find_marks)
     return reader.read(entry_ids)
 
 
@@ -230,27 +217,6 @@ class _Reader:
         own_ids = user_ids & {self._viewer_id}
         self.read_people(user_ids - own_ids, optional_ids=optional_ids | own_ids)
         return [page.assemble(*pair) for pair in pairs]
-
-    def read_only_marks(self, entry_ids: Sequence[int], find_marks: FindMarks) -> None:
-        """Reads and caches the viewer's marks on the tweets that other readers have cached.
-
-        That costs a fraction of reading these tweets again. Polls are left to `read`.
-        """
-        page, viewer_id = self.page, self._viewer_id
-        ids = {
-            tweet.tweet_id
-            for *_, tweet in page.pairs(entry_ids)
-            if tweet.tweet_id not in page.marks and not tweet.poll
-        }
-        if not ids or viewer_id is None:
-            return
-        marks_hash = HashFields(marks_key(viewer_id), ids)
-        lease = take_lease((), [marks_hash])
-        marks_by_key = find_marks([MarkKey(id, viewer_id) for id in ids])
-        marks = dict.fromkeys(ids, _UNMARKED)
-        marks |= {key.tweet_id: mark_of(value) for key, value in marks_by_key.items()}
-        page.marks |= marks
-        fill(lease, {}, {marks_hash.name: marks})
 
     def _read_tweets(self, missing_ids: Collection[int]) -> None:
         if not missing_ids:

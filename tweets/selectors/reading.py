@@ -94,15 +94,12 @@ def list_tweets(*, after_id: int | None = None, limit: int) -> list[TweetRecord]
 
 def find_marks(pairs: Collection[MarkKey]) -> dict[MarkKey, Marks]:
     """Returns the marks of each pair that has a mark or a vote, in one query, or two with polls."""
-    viewer_ids = {pair.user_id for pair in pairs}
-    if len(viewer_ids) == 1:  # a page
-        ids = [pair.tweet_id for pair in pairs]
-        rows = fetch("tweets", _VIEWER_MARKS_SQL, viewer_id=min(viewer_ids), ids=ids)
-    else:
-        rows = execute_with_values("tweets", _MARKS_SQL, pairs)
+    rows = execute_with_values("tweets", _MARKS_SQL, pairs)
     stored_polls = {tweet_id: poll for tweet_id, _, poll, *_ in rows}
     polls_by_tweet = {id: poll for id, json in stored_polls.items() if (poll := polls.load(json))}
-    choices = find_choices(polls_by_tweet, viewer_ids) if polls_by_tweet else {}
+    choices = (
+        find_choices(polls_by_tweet, {pair.user_id for pair in pairs}) if polls_by_tweet else {}
+    )
     return {
         MarkKey(tweet_id, user_id): Marks(
             choices=choices.get(MarkKey(tweet_id, user_id), ()),
@@ -159,10 +156,6 @@ WITH pair (tweet_id, viewer_id) AS ({{rows}})
 SELECT id, viewer_id, poll,
     {", ".join(_MARK_COLUMNS.values()).replace("%(viewer_id)s", "viewer_id")}
 FROM pair JOIN tweets_tweet tweet ON id = tweet_id
-"""  # noqa: S608 no user input
-_VIEWER_MARKS_SQL = f"""
-SELECT id, %(viewer_id)s, poll, {", ".join(_MARK_COLUMNS.values())}
-FROM tweets_tweet tweet WHERE id {IN_IDS}
 """  # noqa: S608 no user input
 # The computed fields, all booleans.
 _COMPUTED_COLUMNS = {

@@ -1,8 +1,6 @@
 """Tweets as several viewers see them, from the services and then from the cache."""
 
 import pytest
-from django.db import connection
-from django.test.utils import CaptureQueriesContext
 
 from accounts.models import User
 from hydration.read import load
@@ -45,18 +43,3 @@ def test_a_follower_and_a_stranger_get_answers_of_their_own(
     for _ in range(2):
         assert [one.is_visible for one in load([tweet.id], viewer_id=bob.id)] == [True]
         assert [one.is_visible for one in load([tweet.id], viewer_id=carol.id)] == [False]
-
-
-def test_a_further_reader_reads_only_their_own_marks(alice: User, bob: User, carol: User) -> None:
-    ids = [services.post_tweet(user_id=alice.id, content=text).id for text in ("One", "Two")]
-    services.like(user_id=bob.id, tweet_id=ids[0])
-    services.like(user_id=carol.id, tweet_id=ids[1])
-    load(ids, viewer_id=carol.id)
-
-    with CaptureQueriesContext(connection) as queries:
-        first, second = load(ids, viewer_id=bob.id), load(ids, viewer_id=bob.id)
-
-    assert first == second
-    assert [b'"liked":true' in tweet.json for tweet in first] == [True, False]
-    [statement] = [query["sql"] for query in queries if "tweets_tweet" in query["sql"]]
-    assert "content" not in statement
