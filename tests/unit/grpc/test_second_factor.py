@@ -9,7 +9,7 @@ from tests.unit.accounts.auth.factors.steps import (
     CREDENTIALS,
 )
 
-SERVICES = ("accounts", "notifications")
+SERVICES = ("accounts", "notifications", "tweets")
 
 pytestmark = pytest.mark.usefixtures("transport", "empty_redis")
 

@@ -9,7 +9,7 @@ from tests.support.servers.small_provider import SmallProvider
 from tests.unit.accounts.auth.single_sign_on import conftest
 from tests.unit.accounts.auth.single_sign_on.steps import is_signed_in, join, link
 
-SERVICES = ("accounts", "notifications")
+SERVICES = ("accounts", "notifications", "tweets")
 
 pytestmark = pytest.mark.usefixtures("transport")
 
