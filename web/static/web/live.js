@@ -32,7 +32,7 @@ async function takeTicket() {
   delete page.ticket; // it works once, and for a minute
   if (ticket && performance.now() < 50000) return ticket;
   const response = await request("/ticket", { method: "POST" });
-  if (response.status === 204 || response.status === 401) return; // no live updates here, or signed out
+  if (response.status === 204 || response.status === 401) return; // unavailable, or signed out
   if (!response.ok) throw new Error(`no ticket: ${response.status}`);
   return (await response.json()).ticket;
 }
@@ -113,7 +113,7 @@ export function savePosition() {
 
 export function startLive() {
   if (!page.visitor) return;
-  document.cookie = "live=; path=/; max-age=0"; // the cookie was only for this page
+  document.cookie = "live=; path=/; max-age=0"; // it was for this page
   start();
   document.addEventListener("visibilitychange", start);
   document.addEventListener("htmx:load", watch);

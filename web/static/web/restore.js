@@ -49,6 +49,7 @@ export function startRestoring() {
   window.addEventListener("pagehide", saveFeed);
   window.addEventListener("pageshow", (event) => event.persisted && restoreButtons());
   if (performance.getEntriesByType("navigation")[0]?.type !== "back_forward") return;
+  delete document.body.dataset.ticket; // used
   const savedFeed = read(key());
   if (!savedFeed || !feed()) return;
   feed().innerHTML = savedFeed.html;
