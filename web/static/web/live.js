@@ -29,7 +29,7 @@ function isOnPage({ event, id, to }) {
 
 async function takeTicket() {
   const { ticket } = page;
-  delete page.ticket; // it works once, and for a minute
+  delete page.ticket; // valid once, for a minute
   if (ticket && performance.now() < 50000) return ticket;
   const response = await request("/ticket", { method: "POST" });
   if (response.status === 204 || response.status === 401) return; // unavailable, or signed out
@@ -113,7 +113,7 @@ export function savePosition() {
 
 export function startLive() {
   if (!page.visitor) return;
-  document.cookie = "live=; path=/; max-age=0"; // it was for this page
+  document.cookie = "live=; path=/; max-age=0";
   start();
   document.addEventListener("visibilitychange", start);
   document.addEventListener("htmx:load", watch);
