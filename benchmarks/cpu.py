@@ -7,11 +7,8 @@ import ctypes
 import os
 import time
 from collections.abc import Iterable, Mapping
-from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-
-import psutil  # type: ignore[import-untyped]
 
 _TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 _PROC = Path("/proc")
@@ -68,15 +65,6 @@ def read_trees(roots: Mapping[str, int]) -> dict[str, float]:
 def read_running(root: int) -> dict[int, float]:
     """Returns the CPU seconds of the process and of each running descendant, by pid."""
     return {pid: _seconds(pid) for pid in list_tree(root)}
-
-
-def read_memory(root: int) -> int:
-    """Returns the bytes that the process and its descendants use. Shared pages count once."""
-    total = 0
-    for pid in list_tree(root):
-        with suppress(psutil.NoSuchProcess):
-            total += psutil.Process(pid).memory_full_info().pss
-    return total
 
 
 def list_tree(root: int) -> list[int]:

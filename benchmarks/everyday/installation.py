@@ -30,7 +30,6 @@ class Installation:
     process: Process
     database: psycopg2.extensions.cursor
     folder: Path  # for the logs; the site's DATA_DIR is its subfolder `data`
-    processes: Processes
 
     def wait_for_workers(self) -> None:
         wait_until(self._is_idle, problem="the workers did not finish", poll_seconds=0.05)
@@ -79,7 +78,7 @@ def install(
         url = web_url(server)
         connection = stack.enter_context(closing(psycopg2.connect(database_url)))
         connection.autocommit = True
-        yield Installation(url, server, connection.cursor(), folder, processes)
+        yield Installation(url, server, connection.cursor(), folder)
 
 
 def finish(process: Process) -> None:

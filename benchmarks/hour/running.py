@@ -6,7 +6,6 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
 
 import httpx
 
@@ -15,7 +14,7 @@ from benchmarks.everyday.installation import Installation, finish, install
 from benchmarks.samples import NotReady
 from deploy.local import ports
 from deploy.local.errors import DeployError
-from deploy.local.processes import Process
+from deploy.local.processes import Process, read_memory
 from deploy.services import programs
 from twitter_project.installing.system_files import render_caddyfile
 
@@ -26,13 +25,12 @@ _NEW_MEMBERS_PER_SECOND = 500
 
 @dataclass(frozen=True, kw_only=True)
 class Period:
-    """What happened in one period of the load."""
+    """The measurements of one period of the load."""
 
     actions: int
     p99_ms: float  # of all requests
     errors: list[str]
     cpu_seconds: dict[str, float]  # by program
-    requests: list[dict[str, Any]]  # Locust's statistics for each kind of request
 
     @property
     def cpu_ms_by_program(self) -> dict[str, float]:
@@ -70,12 +68,11 @@ class School:
             errors=[f"{error['name']}: {error['error']}" for error in report["errors"]]
             + [exception["msg"] for exception in exceptions],
             cpu_seconds={name: after[name] - before[name] for name in after},
-            requests=requests,
         )
 
     def read_memory(self) -> dict[str, float]:
         """Returns the megabytes of each program. Pages that processes share count once."""
-        return {name: cpu.read_memory(pid) / 1e6 for name, pid in self.pids.items()}
+        return {name: read_memory(pid) / 1e6 for name, pid in self.pids.items()}
 
 
 @contextmanager

@@ -1,4 +1,4 @@
-"""What an ordinary hour costs a school on one server, and how much load that server carries.
+"""Measures the cost of a school's ordinary hour on one server, and that server's ceiling.
 
 Actions arrive at random times and from many members, so caches are partly cold. Each includes the
 further requests of its page, its WebSocket and its background work.

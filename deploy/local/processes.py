@@ -29,6 +29,19 @@ class ProcessFailed(Exception):
     """
 
 
+def read_memory(root: int) -> int:
+    """Returns the bytes that the process and its children use. Shared pages count once."""
+    total = 0
+    for pid in (root, *_find_children(root)):
+        with suppress(psutil.NoSuchProcess):  # a child may end meanwhile
+            total += psutil.Process(pid).memory_full_info().pss
+    return total
+
+
+def _find_children(pid: int) -> list[int]:
+    return [child.pid for child in psutil.Process(pid).children()]
+
+
 class Process:
     """A running `manage.py <arguments>`. It inherits the environment, plus `environment`."""
 
@@ -101,7 +114,7 @@ class Process:
 
     def kill_all(self) -> None:
         """Kills the process and its children, and waits for it to end."""
-        children = self._find_children()
+        children = _find_children(self.pid)
         self.kill()
         for pid in children:
             with suppress(ProcessLookupError):
@@ -109,15 +122,7 @@ class Process:
         self._process.wait()
 
     def read_memory(self) -> int:
-        """Returns the bytes that the process and its children use. Shared pages count once."""
-        matches = [
-            re.search(r"Pss: *(\d+) kB", Path(f"/proc/{pid}/smaps_rollup").read_text())
-            for pid in (self.pid, *self._find_children())
-        ]
-        return sum(int(match[1]) * 1024 for match in matches if match)
-
-    def _find_children(self) -> list[int]:
-        return [child.pid for child in psutil.Process(self.pid).children()]
+        return read_memory(self.pid)
 
     def wait(self) -> int:
         """Waits for the process to end. Returns its exit code, which is negative after a signal.
