@@ -68,7 +68,7 @@ def fetch(
 
 
 def find_row[M: Model](model: type[M], **key: int | str) -> M | None:
-    """Works like `model.objects.filter(**key).first()` for a unique key, at a third of its cost."""
+    """Works like `model.objects.filter(**key).first()` for a unique key, but is prepared."""
     using, fields = router.db_for_read(model), model._meta.concrete_fields
     rows = _fetch(using, _select_by_key(model, tuple(key), using), key)
     if not rows:

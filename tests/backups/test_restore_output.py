@@ -1,4 +1,4 @@
-"""What `restore` tells the operator while it works."""
+"""Tests the messages that `restore` prints while it works."""
 
 import os
 import pty

@@ -1,4 +1,4 @@
-"""What a busy server tells each kind of client. No test here may use the database."""
+"""A busy server refuses each client in its own format. No test here may use the database."""
 
 import json
 from urllib.parse import unquote
