@@ -17,8 +17,11 @@ def has_live_updates(request: Request) -> bool:
 
 
 def find(request: Request) -> str:
-    """Returns a ticket for a page's first connection. If it is empty, the page asks for one."""
+    """Returns a ticket for a page's first connection. If it is empty, the page asks for one.
+
+    The response to a form has none, because the form may have replaced the request's session.
+    """
     with suppress(InvalidToken, ServiceError, *OUTAGES):
-        if request.token and has_live_updates(request):
+        if request.method == "GET" and request.token and has_live_updates(request):
             return tickets.issue(request.token)
     return ""

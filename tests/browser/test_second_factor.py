@@ -164,7 +164,8 @@ def test_recovery_codes_stay_open_after_the_old_session_ends(
     ignore_status(member, 422)
 
     page.get_by_label("Code").fill(code_of(key))
-    with page.expect_websocket() as opened:
+    # A ticket within the page would belong to the old session.
+    with page.expect_websocket() as opened, page.expect_response("/ticket"):
         press(page, "Add the app")
     opened.value.wait_for_event("framereceived")
     look(member, "codes")
