@@ -47,7 +47,7 @@ COPY --from=build /app /app
 COPY --from=build /data/static /data/static
 WORKDIR /app
 ENV PATH=/venv/bin:$PATH PYTHONUNBUFFERED=1 PYTHONDONTWRITEBYTECODE=1 DATA_DIR=/data \
-    DJANGO_SETTINGS_MODULE=twitter_project.settings.prod
+    DJANGO_SETTINGS_MODULE=twitter_project.settings.prod MALLOC_ARENA_MAX=2
 USER 10001
 EXPOSE 8000
 # For web, the default command; docker-compose.yml sets the checks of the others.

@@ -39,6 +39,7 @@ SURPLUS = "has no tweet"
 # 0.53 after two. Ages are measured at the end of the hour, so that pages agree with each other.
 MIN_FRESHNESS = 0.5
 FRESHNESS_SCALE = timedelta(days=7)
+_FRESHNESS_SCALE_MS = FRESHNESS_SCALE / timedelta(milliseconds=1)
 FRESHNESS_DECAY = 0.5
 # Relevance rises by this share if the words are adjacent and in the query's order, as in "new
 # york".
@@ -222,10 +223,8 @@ def end_of_hour_ms(hour: int) -> int:
 
 def freshness(age_ms: float) -> float:
     """Returns the factor of a score, on the same curve as Elasticsearch's `gauss`."""
-    scale_ms = FRESHNESS_SCALE / timedelta(milliseconds=1)
-    return float(
-        MIN_FRESHNESS + (1 - MIN_FRESHNESS) * FRESHNESS_DECAY ** ((age_ms / scale_ms) ** 2)
-    )
+    decay: float = FRESHNESS_DECAY ** ((age_ms / _FRESHNESS_SCALE_MS) ** 2)
+    return MIN_FRESHNESS + (1 - MIN_FRESHNESS) * decay
 
 
 @cache

@@ -8,6 +8,9 @@ import gc
 # which pause the process.
 GC_THRESHOLD = 10_000
 _STARTUP_GC_THRESHOLD = 400_000
+# A closed WebSocket leaves reference cycles, which only a full collection frees once they are old.
+# With Python's default of ten for both older generations, thousands of them would pile up.
+SERVER_THRESHOLDS = (GC_THRESHOLD, 2, 2)
 
 
 def defer_collection() -> None:

@@ -40,6 +40,6 @@ _ = get_resolver().url_patterns  # imports the views, so that the first request 
 if "search" in settings.SERVICES:
     import_string(settings.SEARCH_INDEX["BACKEND"])  # speeds up the first search
 gc_tuning.freeze()  # the objects loaded here live as long as the process
-gc.set_threshold(gc_tuning.GC_THRESHOLD)
+gc.set_threshold(*gc_tuning.SERVER_THRESHOLDS)
 
 startup.start()

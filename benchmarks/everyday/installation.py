@@ -93,6 +93,7 @@ def list_variables(database_url: str, redis_url: str, data_folder: Path) -> dict
     return {
         "DJANGO_SETTINGS_MODULE": PRODUCTION_SETTINGS,
         "SINGLE_PROCESS": "on",
+        "MALLOC_ARENA_MAX": "2",  # as in the site's systemd unit
         "DATABASE_URL": database_url,
         "REDIS_URL": redis_url,
         "RABBITMQ_URL": "",

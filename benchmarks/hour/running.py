@@ -106,7 +106,8 @@ def _run_caddy(installation: Installation) -> Iterator[tuple[str, Process]]:
     text = render_caddyfile([url], upstream, restart="", root=folder / "data")
     (folder / "Caddyfile").write_text(text.replace("{\n", "{\n\tdefault_bind 127.0.0.1\n", 1))
     arguments = ("run", "--config", str(folder / "Caddyfile"))
-    caddy = Process(folder / "caddy.log", *arguments, program=[str(program)], HOME=str(folder))
+    variables = {"HOME": str(folder), "GOGC": "25"}  # as in Caddy's systemd unit
+    caddy = Process(folder / "caddy.log", *arguments, program=[str(program)], **variables)
     with _stopping(caddy, port):
         yield url, caddy
 

@@ -9,7 +9,7 @@ from django.db import OperationalError
 from common.postgresql import deadlines
 
 # The connections that a process with background work keeps. Its watcher has one more.
-SIZE = 10
+SIZE = 6
 FURTHER_WORKER_SIZE = 5  # those of a worker that only serves requests
 # All workers together never have more connections to one database. PostgreSQL accepts 100 by
 # default, and commands need some.

@@ -305,4 +305,4 @@ def test_after_a_burst_the_workers_keep_11_and_5_connections(site: Server, datab
     with sign_in(site, "carol") as carol, ThreadPoolExecutor(30) as threads:
         assert len(set(threads.map(lambda number: post(carol, f"{number}"), range(200)))) == 200
 
-    wait_until(lambda: Counter({1: 1, 2: 1}) <= count_connections() <= Counter({1: 11, 2: 5}))
+    wait_until(lambda: Counter({1: 1, 2: 1}) <= count_connections() <= Counter({1: 7, 2: 5}))

@@ -53,7 +53,7 @@ def render(installation: Installation) -> dict[str, str]:
     return files | {
         "caddy/Caddyfile": caddyfile,
         "systemd/system/caddy.service.d/microblog.conf": _fill_template(
-            "caddy-static.conf", {"mount": mount}
+            "caddy.conf", {"mount": mount}
         ),
     }
 

@@ -24,7 +24,7 @@ _UNDO_LABELS = {
     "detach": gettext_lazy("Remove my post from it"),
 }
 # The number of cards that a process memoizes. Each takes about 6 kB.
-_CACHE_SIZE = 4096
+_CACHE_SIZE = 2048
 
 
 class _Role(NamedTuple):

@@ -5,6 +5,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+import orjson
+
 from common.ids import parse_id
 from common.times import format_time, from_ms
 from search.backends.sqlite.query import Sql
@@ -54,7 +56,8 @@ def _score(connection: sqlite3.Connection, query: Query, position: Position) -> 
         has_sequence = " OR ".join([_HAS_SEQUENCE_SQL] * len(sequences))
         relevance += f" * (1 + {ADJACENCY_BOOST} * ({has_sequence} > 0))"
     from_sql, values = select_hits(connection, query)
-    rows = connection.execute(
+    rows = _fetch_hits(
+        connection,
         f"SELECT {relevance}, words.created_ms, words.rowid {from_sql} LIMIT ?",
         (*sequences, *values, RESULT_WINDOW),
     )
@@ -105,9 +108,17 @@ def _read_newest(source: Source, limit: int, *conditions: Sql) -> RankedHits:
     columns = (
         "words.created_ms, words.rowid" if query.has_words else "entries.created_ms, entries.id"
     )
-    return connection.execute(
-        f"SELECT 0.0, {columns} {from_sql} LIMIT ?", (*values, limit)
-    ).fetchall()
+    return _fetch_hits(connection, f"SELECT 0.0, {columns} {from_sql} LIMIT ?", (*values, limit))
+
+
+def _fetch_hits(connection: sqlite3.Connection, sql: str, values: Sequence[object]) -> RankedHits:
+    """Reads all rows as one value, because a thread must wait for the GIL again after each row."""
+    [hits] = connection.execute(
+        f"WITH hits (score, created_ms, id) AS ({sql})"  # noqa: S608
+        " SELECT json_group_array(json_array(score, created_ms, id)) FROM hits",
+        values,
+    ).fetchone()
+    return list(map(tuple, orjson.loads(hits)))
 
 
 def read_hits(sources: Sequence[Source], ranked: RankedHits) -> list[Hit]:
