@@ -9,7 +9,8 @@ from typing import NamedTuple
 from django.conf import settings
 from django.utils.translation import gettext as _
 
-from grpc_services.domain.constants import FOLLOWERS, MENTIONED, PUBLIC, VISIBILITIES, narrowest
+from grpc_services.domain.audiences import narrowest
+from grpc_services.domain.constants import FOLLOWERS, MENTIONED, PUBLIC, VISIBILITIES
 
 
 class Source(NamedTuple):

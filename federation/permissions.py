@@ -6,6 +6,7 @@ from common.permissions import Decision, Rule
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.sharing import LocalProfile
 from grpc_services.clients.tweets import Tweet
+from grpc_services.domain.audiences import facts_of
 from grpc_services.domain.constants import PUBLIC, UNLISTED
 
 # Actions that the admin offers to staff, by model.
@@ -40,6 +41,8 @@ def share_entry(entry: Tweet, profiles: Mapping[int, LocalProfile]) -> Decision:
 
     The repost of a local tweet needs the consent of both users.
     """
+    if not facts_of(entry.visibility).may_leave_site:
+        return False
     owner_ids = {entry.entry_id: entry.reposted_by_id or entry.user_id}
     if not entry.url:
         owner_ids[entry.id] = entry.user_id

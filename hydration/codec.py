@@ -4,7 +4,7 @@
   tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost, with `f`
   after a private one; `-` for an entry that does not exist. The audience is empty if the tweet is
   unrestricted. Otherwise it is `f` (includes the followers) or `r` (recipients only), followed by
-  `,<id>` for each recipient. A poll follows on a third line;
+  `,<id>` for each recipient, or `n` (nobody). A poll follows on a third line;
 - `user.4:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
   suspended or has no account;
 - `marks.4:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
@@ -39,7 +39,7 @@ from grpc_services.clients.tweets import MENTIONED, Marks, Tweet
 from hydration.polls import Ballot
 from hydration.shapes.tweets import MARKS, serialize_facts, serialize_recipients
 from hydration.shapes.users import serialize_author
-from hydration.visibility import Audience, audience_of
+from hydration.visibility import NOBODY, Audience, audience_of
 
 VERSION = 4
 
@@ -96,7 +96,7 @@ class Entry(NamedTuple):
     def message_recipient_ids(self) -> Collection[int] | None:
         """The recipients of a direct message, or None for any other tweet."""
         audience = self.audience
-        return None if audience is None or audience.includes_followers else audience.recipient_ids
+        return audience.recipient_ids if audience and audience.is_message else None
 
 
 def rows_of(values: CachedValues) -> list[Row]:
@@ -255,6 +255,8 @@ def _parse_entry(entry_id: int, value: bytes) -> Entry | None:
 def _encode_audience(audience: Audience | None) -> bytes:
     if audience is None:
         return b""
+    if audience == NOBODY:
+        return b"n"
     kind = b"f" if audience.includes_followers else b"r"
     return kind + b"".join(b",%d" % id for id in audience.recipient_ids)
 
@@ -263,4 +265,4 @@ def _decode_audience(code: bytes) -> Audience | None:
     if not code:
         return None
     kind, *recipients = code.split(b",")
-    return Audience(kind == b"f", tuple(map(int, recipients)))
+    return Audience(kind == b"f", tuple(map(int, recipients))) if kind in (b"f", b"r") else NOBODY

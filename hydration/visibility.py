@@ -13,7 +13,8 @@ from typing import NamedTuple
 import orjson
 
 from grpc_services.clients.accounts import Relation
-from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Tweet
+from grpc_services.clients.tweets import Tweet
+from grpc_services.domain.audiences import facts_of
 
 _UNKNOWN = b"null"
 _LIMITED_SUFFIX = b',"limited":true}'  # the end of a limited author's JSON
@@ -26,13 +27,25 @@ class Audience(NamedTuple):
 
     includes_followers: bool
     recipient_ids: Collection[int]
+    admits_recipients: bool = True
+
+    @property
+    def is_message(self) -> bool:
+        return self.admits_recipients and not self.includes_followers
+
+
+# The audience of an unknown visibility. It lacks even the author.
+NOBODY = Audience(includes_followers=False, recipient_ids=(), admits_recipients=False)
 
 
 def audience_of(tweet: Tweet) -> Audience | None:
     """Returns the tweet's audience, or None if the tweet is not restricted."""
-    if tweet.visibility in (PUBLIC, UNLISTED):
+    facts = facts_of(tweet.visibility)
+    if facts.is_unrestricted:
         return None
-    return Audience(tweet.visibility == FOLLOWERS, tweet.recipient_ids)
+    if not facts.admits_recipients:
+        return NOBODY
+    return Audience(facts.reaches_followers, tweet.recipient_ids)
 
 
 def may_report_under_block(audience: Audience | None, reporter_id: int) -> bool:
@@ -87,9 +100,11 @@ class People:
             reposter_id, author_id, is_private_repost
         ):
             return False
-        if audience is None or self.viewer_id == author_id:
+        if audience is None:
             return True
-        if self.viewer_id in audience.recipient_ids:
+        if not audience.admits_recipients:
+            return False
+        if self.viewer_id == author_id or self.viewer_id in audience.recipient_ids:
             return True
         return audience.includes_followers and self._relation(author_id).following
 
@@ -98,7 +113,7 @@ class People:
 
         This only lets the viewer read and report it: in its chat, by its id, and in an export.
         """
-        if audience is None or audience.includes_followers or self.is_gone(author_id):
+        if audience is None or not audience.is_message or self.is_gone(author_id):
             return False
         return self.viewer_id in audience.recipient_ids
 

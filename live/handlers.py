@@ -31,6 +31,7 @@ from common.live.log import (
 )
 from common.text.tags import hashtags
 from grpc_services.clients import accounts, tag_follows, tweets
+from grpc_services.domain.audiences import facts_of
 from messaging.events import (
     DomainBlockChanged,
     FiltersChanged,
@@ -134,7 +135,8 @@ def _list_edits(
         topics = (*_list_topics(tweet, tags), *_tweet_topics(tweet.id))
         yield Record(event=EDITED, subject_id=tweet.id, topics=topics)
         yield _home_record(EDITED, tweet.id, readers.of_tweet(tweet, tags))
-        if (allowed_ids := readers.find_allowed(tweet)) is not None:
+        allowed_ids = readers.find_allowed(tweet)
+        if allowed_ids is not None and facts_of(tweet.visibility).admits_recipients:
             excluded_ids = sorted(unmentioned_ids[tweet.id].difference(allowed_ids))
             yield Record(
                 event=DELETED, subject_id=tweet.id, topics=(HOME, *topics), user_ids=excluded_ids
@@ -195,7 +197,7 @@ def _list_topics(
             topics.append(THREADS)
     if tweet.parent_id is not None:
         topics.append(f"tweet:{tweet.parent_id}")
-    if tweet.visibility != tweets.MENTIONED and not is_orphan:
+    if facts_of(tweet.visibility).reaches_followers and not is_orphan:
         topics.append(f"author:{tweet.user_id}")
     return topics
 
@@ -232,8 +234,8 @@ class _Readers:
 
     def of_tweet(self, tweet: tweets.Tweet | TweetDeleted, tags: Collection[str]) -> set[int]:
         """Returns the tweet's connected readers. `tags` are its current and former hashtags."""
-        if tweet.visibility == tweets.MENTIONED:
-            return self._connected.intersection([tweet.user_id, *tweet.mentioned_ids])
+        if not facts_of(tweet.visibility).reaches_followers:
+            return self._of_recipients(tweet)
         user_ids = self.of_author(tweet.user_id)
         if tweet.visibility == tweets.PUBLIC:
             user_ids = user_ids | tag_follows.find_tag_followers(
@@ -246,9 +248,15 @@ class _Readers:
 
         Other users must not get the deletion event, which would reveal that the tweet existed.
         """
-        if tweet.visibility in (tweets.PUBLIC, tweets.UNLISTED):
+        if facts_of(tweet.visibility).is_unrestricted:
             return None
-        return sorted(self.of_tweet(tweet, ()) | self._connected.intersection(tweet.mentioned_ids))
+        return sorted(self.of_tweet(tweet, ()) | self._of_recipients(tweet))
+
+    def _of_recipients(self, tweet: tweets.Tweet | TweetDeleted) -> set[int]:
+        """Returns the connected ones among the author and the users whom the tweet admits."""
+        if not facts_of(tweet.visibility).admits_recipients:
+            return set()
+        return self._connected.intersection([tweet.user_id, *tweet.mentioned_ids])
 
 
 # People

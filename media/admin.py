@@ -17,7 +17,7 @@ from common.database.index_order import by_index
 from common.errors import NotFound, Unavailable
 from common.ids import created_at, parse_id
 from grpc_services.clients import enforcement, moderation
-from grpc_services.clients.tweets import MENTIONED
+from grpc_services.domain.audiences import facts_of
 from grpc_services.domain.staff_content import ContentAdmin
 from media import names, permissions, views
 from media.models import LINK_PURPOSE, Media, State, held_by
@@ -166,7 +166,7 @@ def _may_be_private(media: Media) -> bool:
     An upload without a known tweet may belong to a direct message that is still a draft, was just
     sent, or was deleted.
     """
-    return media.purpose == "tweet" and media.visibility in ("", MENTIONED)
+    return media.purpose == "tweet" and not facts_of(media.visibility).is_open_to_moderators
 
 
 def _filter_by_user(rows: QuerySet[Media], user_id: int) -> QuerySet[Media]:

@@ -14,7 +14,7 @@ from grpc_services.clients import accounts, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.own_data import Row, serialize_attachment
 from grpc_services.clients.versions import get_earlier_media
-from grpc_services.domain.constants import UNRESTRICTED
+from grpc_services.domain.audiences import UNRESTRICTED
 from grpc_services.domain.link_previews import LinkPreview
 from grpc_services.own_data import Source, per_row
 from media import names, permissions

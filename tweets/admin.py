@@ -26,8 +26,8 @@ from common.errors import Unavailable
 from common.ids import first_id_at, parse_id
 from common.languages import format_number
 from grpc_services.clients import enforcement, media, polls
-from grpc_services.clients.tweets import MENTIONED
 from grpc_services.domain import link_previews
+from grpc_services.domain.audiences import OPEN_TO_MODERATORS
 from grpc_services.domain.staff_content import ContentAdmin
 from tweets import permissions, services
 from tweets.models import HiddenTrend, HiddenTrendingTweet, Like, Tweet, TweetQuerySet
@@ -210,7 +210,7 @@ class TweetAdmin(ContentAdmin):
         return tweet.num_reposts
 
     def get_queryset(self, request: HttpRequest) -> TweetQuerySet:
-        return Tweet.objects.tweets().exclude(visibility=MENTIONED).order_by("-id")
+        return Tweet.objects.tweets().filter(visibility__in=OPEN_TO_MODERATORS).order_by("-id")
 
     def get_changelist(self, request: HttpRequest, **kwargs: object) -> type[ChangeList]:
         return TweetList
@@ -283,7 +283,7 @@ class LikeAdmin(LargeTableAdmin):
         # all older tweets.
         liked_tweet = Tweet.objects.filter(id=OuterRef("tweet_id")).values("visibility")
         likes = Like.objects.alias(visibility=Coalesce(Subquery(liked_tweet), Value("")))
-        return likes.exclude(visibility=MENTIONED).order_by("-id")
+        return likes.filter(visibility__in=("", *OPEN_TO_MODERATORS)).order_by("-id")
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[Like], search_term: str

@@ -6,7 +6,7 @@ Direct messages are not counted.
 from collections.abc import Iterable
 
 from grpc_services.clients.tweet_counts import TweetIncrement
-from grpc_services.clients.tweets import MENTIONED
+from grpc_services.domain.audiences import facts_of
 from messaging.events import TweetCreated, TweetDeleted, TweetImported
 
 CountedEvent = TweetCreated | TweetDeleted | TweetImported
@@ -33,7 +33,7 @@ def increments_of(events: Iterable[CountedEvent]) -> list[TweetIncrement]:
 def _delta(event: CountedEvent) -> int:
     if isinstance(event, TweetImported):
         return max(len(event.ids) - event.num_messages, 0)
-    if event.visibility == MENTIONED:
+    if not facts_of(event.visibility).is_counted:
         return 0
     return +1 if isinstance(event, TweetCreated) else -1
 

@@ -13,8 +13,9 @@ from common.errors import Forbidden, Invalid, no_such
 from common.permissions import Decision, Rule
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.contacts import Contact
-from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, Visibility
-from grpc_services.domain.constants import EVERYONE, MENTIONED, narrowest
+from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, StoredVisibility, Visibility
+from grpc_services.domain.audiences import narrowest
+from grpc_services.domain.constants import EVERYONE, MENTIONED
 
 # Actions that the admin offers to staff, by model. Each also requires the Django permission.
 STAFF_MAY: Mapping[str, Container[str]] = {
@@ -110,7 +111,7 @@ def pin_one_more(*, num_pinned: int, limit: int) -> Decision:
 
 
 @Rule
-def share_tweet(*, user_id: int, author_id: int, visibility: Visibility) -> Decision:
+def share_tweet(*, user_id: int, author_id: int, visibility: StoredVisibility) -> Decision:
     """Decides whether a user may repost or quote a tweet, which shows it to their followers."""
     if visibility in (PUBLIC, UNLISTED):
         return True
@@ -190,7 +191,7 @@ def join_remote_reply(*, visibility: Visibility, mentions_parent_author: bool) -
 
 
 @Rule
-def embed_in_remote_post(*, visibility: Visibility) -> Decision:
+def embed_in_remote_post(*, visibility: StoredVisibility) -> Decision:
     """Keeps a restricted tweet out of a remote quote, even out of its own author's."""
     return visibility in (PUBLIC, UNLISTED)
 

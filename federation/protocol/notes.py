@@ -18,7 +18,8 @@ from federation.models import Actor
 from federation.protocol import polls, quotes, uris
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.tweets import Tweet
-from grpc_services.domain.constants import MENTIONED, PUBLIC, UNLISTED, UNRESTRICTED
+from grpc_services.domain.audiences import UNRESTRICTED
+from grpc_services.domain.constants import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from hydration.shapes import Json
 
 _MEDIA_TYPES = {"jpg": "image/jpeg", "png": "image/png", "webp": "image/webp", "mp4": "video/mp4"}
@@ -111,7 +112,9 @@ def serialize_audience(entry: SharedEntry, user_ids: Iterable[int]) -> Json:
         return {"to": [uris.EVERYONE], "cc": [followers, *users]}
     if entry.visibility == UNLISTED:
         return {"to": [followers], "cc": [uris.EVERYONE, *users]}
-    return {"to": [followers], "cc": [*users]}
+    if entry.visibility == FOLLOWERS:
+        return {"to": [followers], "cc": [*users]}
+    raise ValueError(f"unknown visibility: {entry.visibility}")
 
 
 def serialize_image(path: str) -> Json:

@@ -43,7 +43,7 @@ POLICY_CHOICES: dict[str, tuple[str, ...]] = {
     "quote_policy": get_args(QuotePolicy),
 }
 
-# The audiences of a tweet, widest first. `hydration.visibility` has the exact rule.
+# The audiences of a tweet, widest first. `grpc_services.domain.audiences` has the exact rules.
 # - public: everyone.
 # - unlisted: everyone, but it is left out of search, trends, and the public and hashtag timelines.
 # - followers: the author's followers and the mentioned users.
@@ -51,16 +51,11 @@ POLICY_CHOICES: dict[str, tuple[str, ...]] = {
 Visibility = Literal["public", "unlisted", "followers", "mentioned"]
 PUBLIC: Visibility = "public"
 UNLISTED: Visibility = "unlisted"
-UNRESTRICTED = (PUBLIC, UNLISTED)  # everybody who may read the site may read such a tweet
 FOLLOWERS: Visibility = "followers"
 MENTIONED: Visibility = "mentioned"
 VISIBILITIES: tuple[Visibility, ...] = get_args(Visibility)
-
-
-def narrowest(*visibilities: str) -> Visibility:
-    """Returns the narrowest of the visibilities. Skips empty strings, and defaults to public."""
-    return next((level for level in reversed(VISIBILITIES) if level in visibilities), PUBLIC)
-
+# A stored tweet may also be for a group. No request, preference, import or remote post names that.
+StoredVisibility = Literal[Visibility, "group"]
 
 # The reasons for a notification. Somebody mentions, replies to or quotes the recipient; likes or
 # reposts a tweet of the recipient; follows, asks to follow, or accepts a follow request; edits a

@@ -7,7 +7,8 @@ from rest_framework import serializers
 
 from grpc_services.attributes import ATTRIBUTES
 from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
-from grpc_services.domain.constants import EVERYONE, UNRESTRICTED
+from grpc_services.domain.audiences import UNRESTRICTED
+from grpc_services.domain.constants import EVERYONE
 from grpc_services.domain.link_previews import as_card
 from hydration.fields import (
     COUNT,

@@ -17,7 +17,7 @@ class TweetCreated(Event):
     parent_user_id: int | None = None
     quote_of: int | None = None
     quote_user_id: int | None = None  # the quoted tweet's author
-    visibility: str = "public"
+    visibility: str = "public"  # stored events omit a default, so it must stay
     mentioned_ids: tuple[int, ...] = ()  # for a direct message, its stored recipients
     language: str = ""
     has: tuple[str, ...] = ()  # the kinds of content in it: see `grpc_services.domain.tweet_parts`

@@ -9,9 +9,10 @@ from common.errors import NotFound, Unavailable
 from common.times import format_time
 from grpc_services.clients import accounts, media, tweets
 from grpc_services.clients.media import Attachment
-from grpc_services.clients.tweets import MENTIONED, Tweet
+from grpc_services.clients.tweets import Tweet
 from grpc_services.clients.versions import EarlierVersion, get_earlier_media, get_earlier_versions
 from grpc_services.domain import link_previews
+from grpc_services.domain.audiences import facts_of
 from grpc_services.domain.constants import PROFILE_TEXTS
 from hydration.visibility import audience_of, may_report_under_block
 from moderation.models import Snapshot
@@ -54,8 +55,12 @@ def copy_reported_by_host(ids: Collection[int], *, author_id: int, limit: int) -
 
     Earlier versions of direct messages are left out, because they may have had other recipients.
     """
-    reported = [tweet for tweet in tweets.get_tweets(set(ids)) if is_by(tweet, author_id)][:limit]
-    edited_ids = list_edited(tweet for tweet in reported if tweet.visibility != MENTIONED)
+    reported = [
+        tweet
+        for tweet in tweets.get_tweets(set(ids))
+        if is_by(tweet, author_id) and facts_of(tweet.visibility).may_leave_site
+    ][:limit]
+    edited_ids = list_edited(filter(_is_open, reported))
     snapshots = copy_tweets(reported, versions=get_earlier_versions(edited_ids, viewer_id=None))
     _add_earlier_media(snapshots, reported, get_earlier_media(edited_ids, viewer_id=None))
     return snapshots
@@ -103,7 +108,7 @@ def copy_tweets(
             text=_join(
                 [_text_of(tweet), *_describe_versions(tweet, (versions or {}).get(tweet.id, ()))]
             ),
-            is_message=tweet.visibility == MENTIONED,
+            is_message=not _is_open(tweet),
             pictures=_attachments_of(tweet),
             link_preview=link_previews.dump(tweet.link_preview),
             posted_at=tweet.created_at,
@@ -136,7 +141,11 @@ def is_by(tweet: Tweet, author_id: int) -> bool:
 
 def is_open_to_moderators(tweet: Tweet, author_id: int) -> bool:
     """Returns whether moderators may act without a report, which excludes direct messages."""
-    return is_by(tweet, author_id) and tweet.visibility != MENTIONED
+    return is_by(tweet, author_id) and _is_open(tweet)
+
+
+def _is_open(tweet: Tweet) -> bool:
+    return facts_of(tweet.visibility).is_open_to_moderators
 
 
 def _find_blocked(ids: Collection[int], reporter_id: int) -> list[Tweet]:
@@ -161,7 +170,7 @@ def _copy_contexts(
     else:
         records = tweets.get_readable(ids, viewer_id=reporter_id)
         records += _find_blocked(ids - {tweet.id for tweet in records}, reporter_id)
-    tweets_by_id = {tweet.id: tweet for tweet in records if tweet.visibility != MENTIONED}
+    tweets_by_id = {tweet.id: tweet for tweet in records if _is_open(tweet)}
     authors = accounts.get_users({tweet.user_id for tweet in tweets_by_id.values()})
 
     def copy(relation: str, id: int) -> dict[str, Any]:

@@ -15,7 +15,7 @@ from common.ids import MAX_ID
 from grpc_services.clients import tweets
 from grpc_services.clients.accounts import Pair
 from grpc_services.clients.bells import MAX_BELLS, list_bells
-from grpc_services.clients.tweets import MENTIONED
+from grpc_services.domain.audiences import facts_of
 from messaging.events import BellSliced, NotificationsSliced, TweetCreated
 from messaging.outbox import publish_alone
 from notifications.expected import Key
@@ -35,7 +35,7 @@ SELECT user_id, actor_id FROM asked WHERE (
 
 def should_ring(event: TweetCreated) -> bool:
     is_reply = event.parent_id is not None or event.has_missing_parent
-    return not is_reply and event.visibility != MENTIONED
+    return not is_reply and facts_of(event.visibility).reaches_followers
 
 
 def ring_bells(authors_by_tweet: Mapping[int, int], *, after_id: int = 0) -> None:

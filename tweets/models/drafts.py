@@ -5,7 +5,8 @@ from typing import ClassVar
 from django.db import models
 from django.db.models import Q
 
-from grpc_services.domain.constants import Visibility, narrowest
+from grpc_services.domain.audiences import narrowest
+from grpc_services.domain.constants import Visibility
 
 
 class Draft(models.Model):

@@ -147,7 +147,7 @@ def list_quotes(
     ids = [
         str(quote.id)
         for quote in hidden_quotes
-        if (audience_of(quote) is None or viewer_id in quote.recipient_ids)
+        if ((audience := audience_of(quote)) is None or viewer_id in audience.recipient_ids)
         and quote.user_id not in gone_ids
     ]
     return serialize_page(page, unavailable=orjson.dumps(ids))

@@ -9,7 +9,7 @@ from django.db.models import Count, QuerySet
 from common.database.transactions import alias
 from common.drift import Drift, find_drift
 from common.http.pagination import Page, cut_page
-from grpc_services.clients.tweets import MENTIONED
+from grpc_services.domain.audiences import COUNTED
 from tweets.models import Like, Tweet, TweetTag
 from tweets.selectors.origins import find_untagged
 from tweets.text.entities import find_tags
@@ -33,7 +33,7 @@ SELECT id, parent_id, root_id FROM above
 def count_tweets(user_ids: Collection[int]) -> dict[int, int]:
     """Counts each user's tweets, except direct messages. Users without tweets are left out."""
     tweets = Tweet.objects.tweets().filter(user_id__in=user_ids)
-    return _count_by("user_id", tweets.exclude(visibility=MENTIONED))
+    return _count_by("user_id", tweets.filter(visibility__in=COUNTED))
 
 
 def find_counter_drift(*, after_id: int = 0, limit: int = 1000) -> Page[Drift]:

@@ -10,6 +10,7 @@ from django.db.models.expressions import RawSQL
 from common.database.transactions import alias, execute
 from common.ids import MAX_ID
 from grpc_services.clients.tweets import MENTIONED, Entry, FollowedTag
+from grpc_services.domain.audiences import REACHING_FOLLOWERS
 from tweets.models import Tweet
 from tweets.rules.recipients import involves_user
 from tweets.selectors.listings import select_tagged
@@ -54,9 +55,9 @@ def list_entries(
     reply is left out if its parent is missing.
     """
     entries = Tweet.objects.filter(imported=False).order_by("-id")
-    is_message = Q(visibility=MENTIONED)
     visible_entries = entries.filter(
-        ~is_message | involves_user(viewer_id), is_message | Q(parent_url=None)
+        Q(visibility__in=REACHING_FOLLOWERS, parent_url=None)
+        | Q(involves_user(viewer_id), visibility=MENTIONED)
     )
     rows = (
         _of_authors(visible_entries, set(author_ids), before_id or MAX_ID, limit)

@@ -8,7 +8,8 @@ from common.ids import EPOCH, created_at
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from grpc_services.clients import media
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet, Visibility
-from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES, narrowest
+from grpc_services.domain.audiences import narrowest
+from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES
 from hydration.visibility import People
 from tweets import selectors
 from tweets.rules import consent, policies
@@ -120,7 +121,7 @@ def fill_dependent_fields(
 
 
 def _with_default_policies(
-    tweet: Tweet, options: Options, author: People | None, visibility: Visibility
+    tweet: Tweet, options: Options, author: People | None, visibility: str
 ) -> Tweet:
     if visibility == MENTIONED:
         return replace(tweet, reply_policy=EVERYONE, quote_policy=EVERYONE)

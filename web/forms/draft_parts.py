@@ -13,7 +13,8 @@ from typing import NamedTuple
 import orjson
 from django.http import QueryDict
 
-from grpc_services.domain.constants import MENTIONED, narrowest
+from grpc_services.domain.audiences import narrowest
+from grpc_services.domain.constants import MENTIONED, VISIBILITIES
 from hydration.shapes import Json
 from web.forms.composer_form import Destination
 
@@ -80,6 +81,8 @@ def undoes_narrowing(draft: Json, destination: Destination, form: QueryDict) -> 
         return not set(destination.recipient_ids) <= set(draft["recipient_ids"] or ())
     if destination.visibility == _get_choice(draft):
         return False
+    if destination.visibility not in ("", *VISIBILITIES):
+        return False  # the API refuses it, and names the field
     stored = draft["visibility"] or draft["widest_visibility"] or ""
     return narrowest(stored, destination.visibility) != narrowest(destination.visibility)
 

@@ -8,8 +8,8 @@ stored as `visibility`, which is where the API shows it for a scheduled tweet.
 from django.utils.translation import gettext as _
 
 from common.errors import Invalid, NotFound, Unavailable
-from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC, Visibility
-from grpc_services.domain.constants import narrowest
+from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
+from grpc_services.domain.audiences import narrowest
 from tweets import selectors
 from tweets.models import Draft
 from tweets.rules.audience import default_visibility
@@ -45,7 +45,7 @@ def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) 
     draft.visibility = draft.widest if draft.widest in (FOLLOWERS, MENTIONED) else ""
 
 
-def _find_visibility(tweet_id: int, viewer_id: int) -> Visibility | None:
+def _find_visibility(tweet_id: int, viewer_id: int) -> str | None:
     try:
         return selectors.get_visible_tweet(tweet_id, viewer_id=viewer_id).visibility
     except NotFound:

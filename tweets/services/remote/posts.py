@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
-from typing import NamedTuple
+from typing import NamedTuple, cast
 
 import orjson
 from django.db import IntegrityError
@@ -27,7 +27,7 @@ from grpc_services.clients.contacts import get_contacts, has_block
 from grpc_services.clients.remote_tweets import KnownPost, RemotePost
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from grpc_services.domain import recipients
-from grpc_services.domain.constants import EVERYONE, FOLLOWERS, MENTIONED
+from grpc_services.domain.constants import EVERYONE, FOLLOWERS, MENTIONED, Visibility
 from grpc_services.permissions import act_for_remote
 from hydration.invalidate import Change, drop_after_commit
 from hydration.read import is_visible, load_people
@@ -246,14 +246,13 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
         quotes.amend(id, post)
     if post.version <= known_post.version or not (original := selectors.find_tweet(id)):
         return id
-    permissions.edit_remote_post.check(
-        visibility=original.visibility, new_visibility=post.visibility
-    )
-    if original.visibility == MENTIONED:
+    visibility = cast(Visibility, original.visibility)  # no remote post is for a group
+    permissions.edit_remote_post.check(visibility=visibility, new_visibility=post.visibility)
+    if visibility == MENTIONED:
         permissions.edit_message.check(
             is_under_block=has_block(post.user_id, original.recipient_ids)
         )
-    post = post._replace(visibility=original.visibility, url=original.url)
+    post = post._replace(visibility=visibility, url=original.url)
     # Only the author removes a recipient. A suspension or a changed setting does not.
     remaining_ids = {mention.user_id for mention in post.mentions} & {*original.recipient_ids}
     usernames = _find_mentioned(post)
