@@ -46,6 +46,7 @@ COPY --from=build /venv /venv
 COPY --from=build /app /app
 COPY --from=build /data/static /data/static
 WORKDIR /app
+# With fewer heaps (MALLOC_ARENA_MAX), glibc keeps less of the threads' freed memory.
 ENV PATH=/venv/bin:$PATH PYTHONUNBUFFERED=1 PYTHONDONTWRITEBYTECODE=1 DATA_DIR=/data \
     DJANGO_SETTINGS_MODULE=twitter_project.settings.prod MALLOC_ARENA_MAX=2
 USER 10001

@@ -34,7 +34,7 @@ class Audience(NamedTuple):
         return self.admits_recipients and not self.includes_followers
 
 
-# The audience of an unknown visibility. It lacks even the author.
+# The audience of an unknown visibility. Not even the author may read such a tweet.
 NOBODY = Audience(includes_followers=False, recipient_ids=(), admits_recipients=False)
 
 

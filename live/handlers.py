@@ -253,7 +253,7 @@ class _Readers:
         return sorted(self.of_tweet(tweet, ()) | self._of_recipients(tweet))
 
     def _of_recipients(self, tweet: tweets.Tweet | TweetDeleted) -> set[int]:
-        """Returns the connected ones among the author and the users whom the tweet admits."""
+        """Returns the author and the recipients, if they are connected and may read the tweet."""
         if not facts_of(tweet.visibility).admits_recipients:
             return set()
         return self._connected.intersection([tweet.user_id, *tweet.mentioned_ids])

@@ -161,7 +161,7 @@ class MediaAdmin(ContentAdmin):
 
 
 def _may_be_private(media: Media) -> bool:
-    """Returns whether the upload may belong to a direct message.
+    """Returns whether the upload may belong to a tweet that is closed to moderators.
 
     An upload without a known tweet may belong to a direct message that is still a draft, was just
     sent, or was deleted.

@@ -140,7 +140,7 @@ def is_by(tweet: Tweet, author_id: int) -> bool:
 
 
 def is_open_to_moderators(tweet: Tweet, author_id: int) -> bool:
-    """Returns whether moderators may act without a report, which excludes direct messages."""
+    """Returns whether moderators may act on this tweet of the author without a report."""
     return is_by(tweet, author_id) and _is_open(tweet)
 
 

@@ -291,7 +291,7 @@ def test_systemd_is_told_when_all_listen_and_sigterm_drains_all(
     assert not server.process.find_in_log("(Traceback|ERROR)")
 
 
-def test_after_a_burst_the_workers_keep_11_and_5_connections(site: Server, database: Any) -> None:
+def test_after_a_burst_the_workers_keep_7_and_5_connections(site: Server, database: Any) -> None:
     def count_connections() -> Counter[int]:
         database.execute(_SESSIONS_SQL)
         session_ports = {port for (port,) in database.fetchall()}

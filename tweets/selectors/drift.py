@@ -31,7 +31,7 @@ SELECT id, parent_id, root_id FROM above
 
 
 def count_tweets(user_ids: Collection[int]) -> dict[int, int]:
-    """Counts each user's tweets, except direct messages. Users without tweets are left out."""
+    """Counts the tweets that each user's profile counts. Users without any are left out."""
     tweets = Tweet.objects.tweets().filter(user_id__in=user_ids)
     return _count_by("user_id", tweets.filter(visibility__in=COUNTED))
 

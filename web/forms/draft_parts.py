@@ -82,7 +82,7 @@ def undoes_narrowing(draft: Json, destination: Destination, form: QueryDict) -> 
     if destination.visibility == _get_choice(draft):
         return False
     if destination.visibility not in ("", *VISIBILITIES):
-        return False  # the API refuses it, and names the field
+        return True
     stored = draft["visibility"] or draft["widest_visibility"] or ""
     return narrowest(stored, destination.visibility) != narrowest(destination.visibility)
 

@@ -78,7 +78,8 @@ class Database:
                 connection.rollback()  # SQLite may have ended the transaction, as on a full disk
                 raise
             connection.execute(end)
-            if end == "ROLLBACK":  # or each thread that has searched would keep 2 MB of pages
+            if end == "ROLLBACK":
+                # Each reading thread would keep 2 MB of pages. The system's cache has them too.
                 connection.execute("PRAGMA shrink_memory")
         except sqlite3.DatabaseError as error:
             self._disconnect()  # a connection that was opened on a read-only disk stays read-only

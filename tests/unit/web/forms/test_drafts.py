@@ -204,15 +204,17 @@ def test_an_autosave_of_an_outdated_part_can_be_opened(
 
 
 @pytest.mark.parametrize("action", ["post", "save"])
-@pytest.mark.parametrize("new_text", ["one", "one, in confidence"])
+@pytest.mark.parametrize(
+    ("new_text", "choice"), [("one", ""), ("one, in confidence", ""), ("one", "usual")]
+)
 def test_an_outdated_page_does_not_widen_the_audience(
-    composer: Any, action: str, new_text: str
+    composer: Any, action: str, new_text: str, choice: str
 ) -> None:
     press(composer, "save", content="one")
     outdated_page = composer.client.get(f"/drafts/{Draft.objects.get().id}")
     press(outdated_page, "save", content=new_text, visibility="followers", key="another tab")
 
-    page = press(outdated_page, action)
+    page = press(outdated_page, action, visibility=choice)
 
     assert "audience was changed elsewhere" in page.text
     assert (posted(), Draft.objects.get().visibility) == ([], "followers")
