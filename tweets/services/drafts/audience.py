@@ -26,7 +26,7 @@ def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) 
     ):
         draft.visibility, draft.widest = explicit_visibility, ""
         return
-    widest = draft.widest_visibility
+    widest: str | None = draft.widest_visibility
     if earlier_parent and earlier_parent != reply_to and not (widest or draft.visibility):
         widest = _find_visibility(earlier_parent, draft.user_id)
         if widest is None:
@@ -38,7 +38,7 @@ def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) 
         draft.visibility = draft.widest = ""  # the author must choose, as above
         return
     try:
-        user_default = default_visibility(draft.user_id)
+        user_default: str = default_visibility(draft.user_id)
     except Unavailable:  # saving a draft must work while the accounts service is down
         user_default = widest or FOLLOWERS
     draft.widest = narrowest(user_default, widest or "", parent_visibility or "")
