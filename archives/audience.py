@@ -9,8 +9,7 @@ from typing import NamedTuple
 from django.conf import settings
 from django.utils.translation import gettext as _
 
-from grpc_services.domain.audiences import narrowest
-from grpc_services.domain.constants import FOLLOWERS, MENTIONED, PUBLIC, VISIBILITIES
+from grpc_services.domain.constants import FOLLOWERS, MENTIONED, PUBLIC, VISIBILITIES, narrowest
 
 
 class Source(NamedTuple):

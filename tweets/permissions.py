@@ -14,8 +14,7 @@ from common.permissions import Decision, Rule
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.contacts import Contact
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, UNLISTED, StoredVisibility, Visibility
-from grpc_services.domain.audiences import narrowest
-from grpc_services.domain.constants import EVERYONE, MENTIONED
+from grpc_services.domain.constants import EVERYONE, MENTIONED, narrowest
 
 # Actions that the admin offers to staff, by model. Each also requires the Django permission.
 STAFF_MAY: Mapping[str, Container[str]] = {

@@ -14,8 +14,7 @@ from common.text.tags import require_hashtag
 from common.times import format_time
 from common.tokens.unsubscribe_links import BROADCASTS, read_unsubscribe_link
 from grpc_services.clients.accounts import User
-from grpc_services.domain.audiences import narrowest
-from grpc_services.domain.constants import FOLLOWERS, PUBLIC
+from grpc_services.domain.constants import FOLLOWERS, PUBLIC, narrowest
 from hydration.shapes import Json
 from hydration.shapes.users import serialize_user
 from operations import responses

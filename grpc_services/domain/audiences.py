@@ -11,8 +11,6 @@ from grpc_services.domain.constants import (
     MENTIONED,
     PUBLIC,
     UNLISTED,
-    VISIBILITIES,
-    Visibility,
 )
 
 
@@ -47,13 +45,3 @@ COUNTED = tuple(name for name, facts in _TABLE.items() if facts.is_counted)
 
 def facts_of(visibility: str) -> Facts:
     return _TABLE.get(visibility, _NO_FACTS)
-
-
-def narrowest(*visibilities: str | None) -> Visibility:
-    """Returns the narrowest of the visibilities. Skips empty values, and defaults to public.
-
-    Raises `ValueError` for an unknown value, because ignoring it would widen the audience.
-    """
-    if unknown := set(filter(None, visibilities)).difference(VISIBILITIES):
-        raise ValueError(f"unknown visibility: {min(unknown)}")
-    return next((level for level in reversed(VISIBILITIES) if level in visibilities), PUBLIC)

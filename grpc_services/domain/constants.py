@@ -57,6 +57,17 @@ VISIBILITIES: tuple[Visibility, ...] = get_args(Visibility)
 # A stored tweet may also be for a group. No request, preference, import or remote post names that.
 StoredVisibility = Literal[Visibility, "group"]
 
+
+def narrowest(*visibilities: str | None) -> Visibility:
+    """Returns the narrowest of the visibilities. Skips empty values, and defaults to public.
+
+    Raises `ValueError` for an unknown value, because ignoring it would widen the audience.
+    """
+    if unknown := set(filter(None, visibilities)).difference(VISIBILITIES):
+        raise ValueError(f"unknown visibility: {min(unknown)}")
+    return next((level for level in reversed(VISIBILITIES) if level in visibilities), PUBLIC)
+
+
 # The reasons for a notification. Somebody mentions, replies to or quotes the recipient; likes or
 # reposts a tweet of the recipient; follows, asks to follow, or accepts a follow request; edits a
 # tweet that the recipient reposted, quoted or replied to. A poll that the recipient wrote or voted

@@ -9,8 +9,7 @@ from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, no_such
 from common.fediverse.handles import drop_own_host, find_mentioned_names
 from common.text.mentions import find_at_words
-from grpc_services.domain.audiences import narrowest
-from grpc_services.domain.constants import FOLLOWERS, MAX_RECIPIENTS, MENTIONED, PUBLIC
+from grpc_services.domain.constants import FOLLOWERS, MAX_RECIPIENTS, MENTIONED, PUBLIC, narrowest
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, InvalidWithDetails, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES

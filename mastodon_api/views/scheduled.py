@@ -10,7 +10,7 @@ from typing import TypedDict
 
 from common.errors import Invalid, no_such
 from common.times import format_time
-from grpc_services.domain.audiences import narrowest
+from grpc_services.domain.constants import narrowest
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import VISIBILITIES, Visibility

@@ -5,8 +5,7 @@ from typing import ClassVar
 from django.db import models
 from django.db.models import Q
 
-from grpc_services.domain.audiences import narrowest
-from grpc_services.domain.constants import Visibility
+from grpc_services.domain.constants import Visibility, narrowest
 
 
 class Draft(models.Model):

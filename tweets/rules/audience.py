@@ -4,7 +4,7 @@ import orjson
 
 from common.errors import Unavailable
 from grpc_services.clients.tweets import FOLLOWERS, PUBLIC, Tweet, Visibility
-from grpc_services.domain.audiences import narrowest
+from grpc_services.domain.constants import narrowest
 from hydration.read import load_if_available
 from hydration.visibility import People
 

@@ -8,8 +8,7 @@ from common.ids import EPOCH, created_at
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from grpc_services.clients import media
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet, Visibility
-from grpc_services.domain.audiences import narrowest
-from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES
+from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES, narrowest
 from hydration.visibility import People
 from tweets import selectors
 from tweets.rules import consent, policies

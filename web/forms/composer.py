@@ -9,8 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from common.languages import memoize_by_language
-from grpc_services.domain.audiences import narrowest
-from grpc_services.domain.constants import MAX_MESSAGE_LENGTH, POLICY_CHOICES
+from grpc_services.domain.constants import MAX_MESSAGE_LENGTH, POLICY_CHOICES, narrowest
 from hydration.shapes import Json
 from operations.json_types import Tweet
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL

@@ -13,8 +13,7 @@ from typing import NamedTuple
 import orjson
 from django.http import QueryDict
 
-from grpc_services.domain.audiences import narrowest
-from grpc_services.domain.constants import MENTIONED, VISIBILITIES
+from grpc_services.domain.constants import MENTIONED, VISIBILITIES, narrowest
 from hydration.shapes import Json
 from web.forms.composer_form import Destination
 

@@ -14,7 +14,8 @@ from common.database.transactions import atomic
 from common.fediverse.ids import tweet_uri
 from feed.repair.rebuilding import rebuild
 from grpc_services.clients.tweets import Mention
-from grpc_services.domain.audiences import Facts, facts_of, narrowest
+from grpc_services.domain.audiences import Facts, facts_of
+from grpc_services.domain.constants import narrowest
 from messaging.outbox import publish
 from moderation.services.copying import copy_reported_by_host
 from tests.support.factories import UserFactory

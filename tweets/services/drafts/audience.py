@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from common.errors import Invalid, NotFound, Unavailable
 from grpc_services.clients.tweets import FOLLOWERS, MENTIONED, PUBLIC
-from grpc_services.domain.audiences import narrowest
+from grpc_services.domain.constants import narrowest
 from tweets import selectors
 from tweets.models import Draft
 from tweets.rules.audience import default_visibility
