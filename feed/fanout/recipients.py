@@ -15,7 +15,15 @@ from feed.storage.writes import Delivery
 from grpc_services.clients import accounts, tag_follows, tweets
 from grpc_services.clients.accounts import MAX_TAGS
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet
-from messaging.events import TweetCreated
+from grpc_services.domain.audiences import facts_of
+from messaging.events import TweetCreated, TweetDeleted, TweetReposted, TweetUnreposted
+
+
+def is_for_followers(event: TweetCreated | TweetDeleted | TweetReposted | TweetUnreposted) -> bool:
+    """Returns whether the entry belongs in the timelines of its user's followers."""
+    if isinstance(event, TweetReposted | TweetUnreposted):
+        return True
+    return facts_of(event.visibility).reaches_followers
 
 
 def deliveries_to_mentioned(events: Iterable[TweetCreated]) -> Iterator[Delivery]:

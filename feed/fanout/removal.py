@@ -22,7 +22,6 @@ from feed.storage.writes import Delivery
 from grpc_services.clients import accounts, tag_follows
 from grpc_services.clients.accounts import MAX_TAGS
 from grpc_services.clients.tweets import MAX_ENTRIES, MENTIONED
-from grpc_services.domain.audiences import facts_of
 from messaging.events import EntryRemovalSliced, TweetDeleted, TweetUnreposted
 from messaging.outbox import publish_alone
 
@@ -44,7 +43,7 @@ def remove_entries(events: Sequence[TweetDeleted] | Sequence[TweetUnreposted]) -
     for event in events:
         if _is_message(event):
             deliveries.append(Delivery(None, [event.id], [event.user_id, *event.mentioned_ids]))
-        elif _reached_followers(event) and event.user_id not in deleted_user_ids:
+        elif recipients.is_for_followers(event) and event.user_id not in deleted_user_ids:
             by_author[event.user_id].append(event.id)
 
     next_slices = list(
@@ -62,10 +61,6 @@ def remove_entries(events: Sequence[TweetDeleted] | Sequence[TweetUnreposted]) -
 
 def _is_message(event: TweetDeleted | TweetUnreposted) -> TypeGuard[TweetDeleted]:
     return isinstance(event, TweetDeleted) and event.visibility == MENTIONED
-
-
-def _reached_followers(event: TweetDeleted | TweetUnreposted) -> bool:
-    return isinstance(event, TweetUnreposted) or facts_of(event.visibility).reaches_followers
 
 
 def _first_followers(author_ids: Collection[int]) -> Iterator[tuple[int, Page[int]]]:
