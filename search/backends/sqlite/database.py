@@ -48,9 +48,13 @@ class Database:
         """Opens a transaction that waits for other writers at its start."""
         return self._transaction("IMMEDIATE", end="COMMIT")
 
-    def read(self) -> AbstractContextManager[sqlite3.Connection]:
+    @contextmanager
+    def read(self) -> Iterator[sqlite3.Connection]:
         """Opens a read transaction. Its final rollback empties `scratch.words`."""
-        return self._transaction("DEFERRED", end="ROLLBACK")
+        with self._transaction("DEFERRED", end="ROLLBACK") as connection:
+            yield connection
+            # Each reading thread would keep 2 MB of pages. The system's cache has them too.
+            connection.execute("PRAGMA shrink_memory")
 
     def is_marked_damaged(self) -> bool:
         return self._marker.exists() and self.path.exists()
@@ -78,9 +82,6 @@ class Database:
                 connection.rollback()  # SQLite may have ended the transaction, as on a full disk
                 raise
             connection.execute(end)
-            if end == "ROLLBACK":
-                # Each reading thread would keep 2 MB of pages. The system's cache has them too.
-                connection.execute("PRAGMA shrink_memory")
         except sqlite3.DatabaseError as error:
             self._disconnect()  # a connection that was opened on a read-only disk stays read-only
             if is_damage(error) and inode == self._find_inode():
