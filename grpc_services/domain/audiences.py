@@ -6,12 +6,7 @@ applies the facts to one viewer.
 
 from typing import NamedTuple
 
-from grpc_services.domain.constants import (
-    FOLLOWERS,
-    MENTIONED,
-    PUBLIC,
-    UNLISTED,
-)
+from grpc_services.domain.constants import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 
 
 class Facts(NamedTuple):
@@ -36,7 +31,7 @@ _TABLE: dict[str, Facts] = {
 }
 _NO_FACTS = Facts()
 
-# The visibilities that have a fact, for SQL.
+# The visibilities that have a fact.
 UNRESTRICTED = tuple(name for name, facts in _TABLE.items() if facts.is_unrestricted)
 REACHING_FOLLOWERS = tuple(name for name, facts in _TABLE.items() if facts.reaches_followers)
 OPEN_TO_MODERATORS = tuple(name for name, facts in _TABLE.items() if facts.is_open_to_moderators)

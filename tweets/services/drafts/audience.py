@@ -41,7 +41,7 @@ def set_audience(draft: Draft, *, visibility: str | None, reply_to: int | None) 
         user_default: str = default_visibility(draft.user_id)
     except Unavailable:  # saving a draft must work while the accounts service is down
         user_default = widest or FOLLOWERS
-    draft.widest = narrowest(user_default, widest or "", parent_visibility or "")
+    draft.widest = narrowest(user_default, widest, parent_visibility)
     draft.visibility = draft.widest if draft.widest in (FOLLOWERS, MENTIONED) else ""
 
 
