@@ -20,6 +20,7 @@ nav:
       - help/writing.md
       - help/who-sees-what.md
       - help/reading.md
+      - help/groups.md
       - help/messages.md
       - help/notifications.md
       - help/blocking.md
@@ -32,6 +33,7 @@ nav:
       - operations/appearance.md
       - operations/private-site.md
       - operations/invitations.md
+      - operations/groups.md
       - operations/members.md
       - operations/moderation.md
       - operations/other-servers.md
@@ -77,6 +79,7 @@ nav:
       - api/drafts.md
       - api/media.md
       - api/timelines.md
+      - api/groups.md
       - api/search.md
       - api/messages.md
       - api/notifications.md

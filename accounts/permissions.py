@@ -6,6 +6,7 @@ from typing import Protocol
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.group_permissions import *  # noqa: F403 callers find every rule in this module
 from accounts.login_permissions import *  # noqa: F403 callers find every rule in this module
 from accounts.move_permissions import *  # noqa: F403 callers find every rule in this module
 from accounts.role_permissions import *  # noqa: F403 callers find every rule in this module

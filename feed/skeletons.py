@@ -10,7 +10,7 @@ from feed import older_entries
 from feed.pages import Skeleton, read_skeleton
 
 
-class _Row(NamedTuple):
+class Row(NamedTuple):
     """An entry in the form that `Bounds.apply` needs."""
 
     key: int
@@ -23,9 +23,9 @@ def make_reader(viewer_id: int, bounds: Bounds) -> Callable[[int, int], Skeleton
 
     probe = older_entries.make_probe(viewer_id)
 
-    def find(key: int | None, size: int) -> list[_Row]:
+    def find(key: int | None, size: int) -> list[Row]:
         entries = _join_older(viewer_id, key or MAX_ID, size, probe).entries
-        return [_Row(entry) for entry in entries if isinstance(entry, int)]
+        return [Row(entry) for entry in entries if isinstance(entry, int)]
 
     def read(key: int, size: int) -> Skeleton:
         ids = [row.key for row in bounds.apply(find)(key, size + 1)]

@@ -16,6 +16,14 @@ def post(*, is_confirmed: bool) -> Decision:
 
 
 @Rule
+def write_in_group(*, is_member: bool, is_archived: bool) -> Decision:
+    """Decides whether a user may post, reply or edit in a group, or change an alt text there."""
+    if not is_member:
+        return Forbidden(_("only the members of this group can write in it"))
+    return not is_archived or Forbidden(_("this group is archived, so nobody can write in it"))
+
+
+@Rule
 def act_for_remote(*, is_remote: bool) -> Decision:
     """Keeps other servers from acting in the name of a local user."""
     return is_remote or Forbidden(_("this is not a person on another server"))

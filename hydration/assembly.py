@@ -8,6 +8,7 @@ from typing import NamedTuple
 import orjson
 
 from common.memoizing import memoize_small
+from grpc_services.clients.groups import Group
 from hydration.codec import (
     ANONYMOUS,
     MARK_JSON,
@@ -21,6 +22,7 @@ from hydration.codec import (
 )
 from hydration.mentions import find_mentioned, strip_gone_mentions
 from hydration.polls import NO_BALLOT, Ballot, serialize_poll
+from hydration.shapes.tweets import serialize_group
 from hydration.visibility import People
 
 # A process memoizes this many assembled tweets. Each takes about 3 kB with its cached values.
@@ -40,7 +42,8 @@ class HydratedTweet(NamedTuple):
     may_be_filtered: bool  # see `hydration.filters`
     is_hidden_repost: bool = False  # the feed and lists leave it out, but profiles show it
     hides_from_search: bool = False  # see `People.hides_from_search`
-    is_for_list: bool = False  # Home leaves it to an exclusive list; lists have no direct messages
+    is_for_list: bool = False  # Home leaves it to an exclusive list
+    group_id: int | None = None
 
 
 @dataclass(slots=True)
@@ -157,6 +160,8 @@ class PageData:
             json += b',"quoted":%b' % self._serialize_quoted(tweet)
         if tweet.audience and (ids := tweet.message_recipient_ids) is not None:
             json += b',"recipients":[%b]' % b",".join(filter(None, map(people.users.get, ids)))
+        if group_id := tweet.group_id:
+            json += b',"group":%b' % orjson.dumps(serialize_group(people.groups.get(group_id)))
         reposter_id = None
         if entry is not tweet:
             reposter_id = entry.user_id
@@ -181,7 +186,8 @@ class PageData:
             people.filters_words_of(tweet.user_id),
             reposter_id is not None and people.hides_reposts_of(reposter_id),
             people.hides_from_search(tweet.user_id),
-            people.is_on_exclusive_list(entry.user_id) and tweet.message_recipient_ids is None,
+            people.is_on_exclusive_list(entry.user_id) and tweet.may_be_on_list,
+            group_id,
         )
 
     def _with_poll(self, tweet: Entry) -> bytes:
@@ -214,15 +220,17 @@ class PageData:
 
 
 @memoize_small(MEMO_SIZE)
-def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
+def assemble_cached(entry_id: int, row: Row, group: Group | None = None) -> HydratedTweet | None:
     """Assembles a tweet from cached values alone. Returns None if they are not sufficient.
 
     The result is memoized, because popular tweets repeat many times a second, and most viewers have
     the same relations to their authors. The row of a restricted tweet contains the viewer's id, so
     its result is never shared between viewers.
+
+    A group post also needs its `group`, which the caller has just found readable for the viewer.
     """
     cached = CachedEntry._make(row)
-    page = PageData(People())
+    page = PageData(People(groups={group.id: group} if group else {}))
     page.add(entry_id, cached)
     if cached.author is None or not page.has_tweet(entry_id):
         return None
@@ -236,6 +244,8 @@ def assemble_cached(entry_id: int, row: Row) -> HydratedTweet | None:
             entry.user_id, is_private=entry.is_private_repost
         ):
             return None  # the result depends on whether the viewer is the author or the reposter
+        if tweet.group_id and tweet.group_id not in page.people.groups:
+            return None
         if page.lacking_marks(tweet) or tweet.message_recipient_ids:
             return None
         if page.has_quoted(tweet) and known_ids.issuperset(page.user_ids_of(entry, tweet)):

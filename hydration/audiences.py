@@ -12,6 +12,7 @@ from grpc_services.clients.accounts import Pair, Relation
 from grpc_services.clients.tweets import MarkKey, Marks
 from hydration.assembly import HydratedTweet, PageData
 from hydration.codec import Entry, mark_of
+from hydration.groups import load_for_readers
 from hydration.polls import Ballot
 from hydration.read import read_shared_data
 from hydration.visibility import People
@@ -82,6 +83,12 @@ def _load(viewers: _Viewers, list_marked: _ListMarked, facts: Collection[str]) -
         },
         facts,
     )
+    groups = load_for_readers(
+        (viewer_id, tweet.group_id)
+        for id, _, tweet in pairs
+        if tweet.group_id
+        for viewer_id in viewers[id]
+    )
     marking_ids = {key.user_id for key in marks}
     results = {}
     for id, entry, tweet in pairs:
@@ -99,10 +106,10 @@ def _load(viewers: _Viewers, list_marked: _ListMarked, facts: Collection[str]) -
                     mark_keys = (MarkKey(tweet_id, viewer_id) for tweet_id in _with_quoted(tweet))
                     memo_key = (*map(marks.get, mark_keys), *map(viewer_relations.get, user_ids))
             if (result := memo.get(memo_key)) is None:
-                page = PageData(
-                    People(viewer_id, shared_data.people.users, viewer_relations),
-                    shared_data.entries,
+                people = People(
+                    viewer_id, shared_data.people.users, viewer_relations, groups.get(viewer_id, {})
                 )
+                page = PageData(people, shared_data.entries)
                 _add_marks(page, tweet, viewer_id, marks)
                 result = memo[memo_key] = page.assemble(id, entry, tweet)
             results[id, viewer_id] = result

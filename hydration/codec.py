@@ -3,8 +3,8 @@
 - `tweet.4:{entry_id}`: `T<author's id>|<quoted tweet's id>|<audience>|<checksum>\\n<JSON>` for a
   tweet, without the JSON's closing brace; `R<tweet's id>|<reposter's id>` for a repost, with `f`
   after a private one; `-` for an entry that does not exist. The audience is empty if the tweet is
-  unrestricted. Otherwise it is `f` (includes the followers) or `r` (recipients only), followed by
-  `,<id>` for each recipient, or `n` (nobody). A poll follows on a third line;
+  unrestricted. Otherwise it is `g<group's id>`, or else `f` (includes the followers) or `r`
+  (recipients only), followed by `,<id>` for each recipient. A poll follows on a third line;
 - `user.4:{user_id}`: `U<user's id>|<checksum>\\n<JSON of an author>`, or `-` for a user who is
   suspended or has no account;
 - `marks.4:{feed:{viewer_id}}`: a hash from tweet ids to a digit for each of `MARKS`. For a poll,
@@ -37,7 +37,12 @@ from grpc_services.clients.accounts import Relation, User
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import MENTIONED, Marks, Tweet
 from hydration.polls import Ballot
-from hydration.shapes.tweets import MARKS, serialize_facts, serialize_recipients
+from hydration.shapes.tweets import (
+    MARKS,
+    serialize_facts,
+    serialize_group_facts,
+    serialize_recipients,
+)
 from hydration.shapes.users import serialize_author
 from hydration.visibility import NOBODY, Audience, audience_of
 
@@ -55,6 +60,7 @@ MARK_JSON = {ANONYMOUS: b""} | {
     for digits in product((0, 1), repeat=len(MARKS))
 }
 _BALLOT_PATTERN = re.compile(rb"([0-9]{1,9})/(a?)([0-9]*)")
+_GROUP_POST_PATTERN = re.compile(rb"T[0-9]+\|[0-9]*\|g([0-9]{1,19})\|")
 _RELATION_PATTERN = re.compile(rb"-|(f)?(?:(b)|(m)([0-9]{1,11})?)?(w)?(r)?(x)?")
 
 
@@ -98,9 +104,24 @@ class Entry(NamedTuple):
         audience = self.audience
         return audience.recipient_ids if audience and audience.is_message else None
 
+    @property
+    def may_be_on_list(self) -> bool:
+        """Whether the feed of a list that has the author can show the tweet."""
+        return self.audience is None or self.audience.includes_followers
+
+    @property
+    def group_id(self) -> int | None:
+        return self.audience.group_id if self.audience else None
+
 
 def rows_of(values: CachedValues) -> list[Row]:
     return list(zip(*[iter(values)] * len(CachedEntry._fields), strict=True))
+
+
+def peek_group_id(row: Row) -> int | None:
+    """Returns the group of a cached entry, without checking that the value is intact."""
+    match = _GROUP_POST_PATTERN.match(row[0] or b"")
+    return int(match[1]) if match else None
 
 
 def tweet_key(entry_id: int) -> str:
@@ -125,6 +146,8 @@ def original_of(tweet: Tweet) -> Entry:
     facts = serialize_facts(tweet)
     if tweet.visibility == MENTIONED:
         facts |= serialize_recipients(tweet)
+    elif tweet.group_id:
+        facts |= serialize_group_facts(tweet)
     json = orjson.dumps(facts)[:-1]
     return Entry(tweet.user_id, tweet.id, json, tweet.quote_of, audience_of(tweet), poll=tweet.poll)
 
@@ -255,8 +278,8 @@ def _parse_entry(entry_id: int, value: bytes) -> Entry | None:
 def _encode_audience(audience: Audience | None) -> bytes:
     if audience is None:
         return b""
-    if audience == NOBODY:
-        return b"n"
+    if audience.group_id is not None:
+        return b"g%d" % audience.group_id
     kind = b"f" if audience.includes_followers else b"r"
     return kind + b"".join(b",%d" % id for id in audience.recipient_ids)
 
@@ -264,5 +287,7 @@ def _encode_audience(audience: Audience | None) -> bytes:
 def _decode_audience(code: bytes) -> Audience | None:
     if not code:
         return None
+    if code.startswith(b"g"):
+        return Audience(group_id=int(code[1:]))
     kind, *recipients = code.split(b",")
     return Audience(kind == b"f", tuple(map(int, recipients))) if kind in (b"f", b"r") else NOBODY

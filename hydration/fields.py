@@ -67,6 +67,10 @@ TIME = Kind(format_time, serializers.DateTimeField)
 DAY = Kind(date.isoformat, serializers.DateField)
 
 
+def one_of(*words: str) -> Kind:
+    return Kind(None, partial(serializers.ChoiceField, words))
+
+
 def list_of(shape: tuple[Field, ...], serializer: type[ShapeSerializer]) -> Kind:
     """Returns the kind for a list of objects of this shape, which `serializer` describes."""
     return Kind(

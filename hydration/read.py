@@ -1,8 +1,9 @@
 """Reads tweets and people as one viewer sees them: from the cache in Redis, else from the services.
 
-A cached page is assembled from fragments, without a query, a gRPC call or a serializer. Writers and
-leases keep the cache fresh (`hydration.invalidate`, `hydration.leases`). If the cache is lost, is
-corrupt, refuses writes or is down, the services are called.
+A cached page is assembled from fragments, without a query, a gRPC call or a serializer. Only group
+posts cost one call, which asks whether the viewer may read their groups. Writers and leases keep
+the cache fresh (`hydration.invalidate`, `hydration.leases`). If the cache is lost, is corrupt,
+refuses writes or is down, the services are called.
 """
 
 import logging
@@ -13,6 +14,7 @@ from typing import Protocol, cast
 from common.errors import OUTAGES, Unavailable, no_such
 from common.observability.metrics import FRAGMENTS_MISSED, FRAGMENTS_READ
 from grpc_services.clients import accounts, tweets
+from grpc_services.clients.groups import Group
 from grpc_services.clients.tweets import Tweet
 from hydration import fragments
 from hydration.assembly import HydratedTweet, PageData, assemble_cached
@@ -20,6 +22,7 @@ from hydration.codec import (
     ANONYMOUS,
     CachedEntry,
     CachedValues,
+    Row,
     author_json,
     decode_relation,
     decode_user,
@@ -30,12 +33,14 @@ from hydration.codec import (
     mark_of,
     marks_key,
     original_of,
+    peek_group_id,
     relations_key,
     rows_of,
     tweet_key,
     user_key,
     with_ballot,
 )
+from hydration.groups import load_groups
 from hydration.leases import HashFields, fill, take_lease
 from hydration.polls import find_ballot
 from hydration.visibility import NO_RELATION, People, audience_of
@@ -78,12 +83,28 @@ def complete(
     rows = rows_of(values)
     FRAGMENTS_READ.inc(len(rows))
     results = list(map(assemble_cached, entry_ids, rows, strict=True))
+    groups = _add_group_posts(results, entry_ids, rows, viewer_id) if None in results else {}
     if None not in results:
         return cast(list[HydratedTweet], results)
-    reader = _Reader(viewer_id, get_tweets=get_tweets)
+    reader = _Reader(viewer_id, get_tweets=get_tweets, people=People(viewer_id, groups=groups))
     for entry_id, row in zip(entry_ids, rows, strict=True):
         reader.page.add(entry_id, CachedEntry._make(row))
     return reader.read(entry_ids)
+
+
+def _add_group_posts(
+    results: list[HydratedTweet | None],
+    entry_ids: Sequence[int],
+    rows: Sequence[Row],
+    viewer_id: int | None,
+) -> dict[int, Group]:
+    """Assembles the cached group posts that the viewer may read. Returns their groups."""
+    group_ids = list(map(peek_group_id, rows))
+    groups = load_groups(group_ids, viewer_id=viewer_id)
+    for index, group_id in enumerate(group_ids):
+        if group_id in groups:
+            results[index] = assemble_cached(entry_ids[index], rows[index], groups[group_id])
+    return groups
 
 
 def read_shared_data(entry_ids: Sequence[int]) -> PageData:
@@ -146,6 +167,7 @@ def check_visible(tweet: Tweet, *, viewer_id: int | None) -> None:
 def is_visible(tweet: Tweet, *, viewer_id: int | None) -> bool:
     reposter_id = tweet.reposted_by_id
     people = load_people({tweet.user_id, reposter_id or tweet.user_id}, viewer_id=viewer_id)
+    people.groups = load_groups([tweet.group_id], viewer_id=viewer_id)
     return people.may_see(
         audience_of(tweet),
         author_id=tweet.user_id,
@@ -216,6 +238,8 @@ class _Reader:
         optional_ids = {id for *_, tweet in pairs for id in page.mentioned_in(tweet)}
         own_ids = user_ids & {self._viewer_id}
         self.read_people(user_ids - own_ids, optional_ids=optional_ids | own_ids)
+        group_ids = {tweet.group_id for *_, tweet in pairs}.difference(page.people.groups)
+        page.people.groups |= load_groups(group_ids, viewer_id=self._viewer_id)
         return [page.assemble(*pair) for pair in pairs]
 
     def _read_tweets(self, missing_ids: Collection[int]) -> None:

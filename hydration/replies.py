@@ -13,6 +13,7 @@ class Reply(NamedTuple):
     parent_id: int
     parent_user_id: int | None  # None in an old tweet that is not backfilled yet
     continues_thread: bool  # the author replies to a tweet of their own
+    parent_deleted: bool
 
 
 @memoize_small(MEMO_SIZE)
@@ -26,6 +27,7 @@ def find_reply(tweet: HydratedTweet) -> Reply | None:
         int(facts["parent_id"]),
         int(parent_user_id) if parent_user_id else None,
         parent_user_id == facts["user_id"],
+        facts["parent_deleted"],
     )
 
 
@@ -45,11 +47,15 @@ def is_unrelated_reply(
     """Returns whether the tweet replies to a hidden tweet, or to a user the viewer doesn't follow.
 
     Reposts, posts of an author's own thread and replies to the viewer are never treated as
-    unrelated.
+    unrelated. In a group, a reply to any visible or deleted tweet is related.
     """
     reply = find_reply(tweet)
     if reply is None or tweet.entry_id != tweet.tweet_id:
         return False
     if reply.continues_thread or reply.parent_user_id == viewer_id:
         return False
-    return parent is None or not (parent.follows_author and is_in_timelines(parent))
+    if tweet.group_id and reply.parent_deleted:  # no other page would lead to it
+        return False
+    if parent is None or not is_in_timelines(parent):
+        return True
+    return not (parent.follows_author or tweet.group_id)

@@ -1,8 +1,8 @@
 """Decides who may see a tweet, and which tweets a viewer's timelines leave out.
 
-All code that shows tweets uses `People`. The rules do not perform I/O, so callers load the users
-and relations first. `hydration.read` raises `Unavailable` if it cannot load one of them, so no rule
-is applied to an unknown author or relation.
+All code that shows tweets uses `People`. The rules do not perform I/O, so callers load the users,
+relations and groups first. `hydration.read` raises `Unavailable` if it cannot load one of them, so
+no rule is applied to an unknown author or relation. A group that is not loaded admits nobody.
 """
 
 import math
@@ -13,6 +13,7 @@ from typing import NamedTuple
 import orjson
 
 from grpc_services.clients.accounts import Relation
+from grpc_services.clients.groups import Group
 from grpc_services.clients.tweets import Tweet
 from grpc_services.domain.audiences import facts_of
 
@@ -23,19 +24,19 @@ NO_RELATION = Relation()
 
 
 class Audience(NamedTuple):
-    """The readers of a restricted tweet, besides its author."""
+    """The readers of a restricted tweet: those of a group, or else its author and these users."""
 
-    includes_followers: bool
-    recipient_ids: Collection[int]
-    admits_recipients: bool = True
+    includes_followers: bool = False
+    recipient_ids: Collection[int] = ()
+    group_id: int | None = None
 
     @property
     def is_message(self) -> bool:
-        return self.admits_recipients and not self.includes_followers
+        return self.group_id is None and not self.includes_followers
 
 
-# The audience of an unknown visibility. Not even the author may read such a tweet.
-NOBODY = Audience(includes_followers=False, recipient_ids=(), admits_recipients=False)
+# The audience of an unknown visibility. No group has this id, so not even the author is a reader.
+NOBODY = Audience(group_id=0)
 
 
 def audience_of(tweet: Tweet) -> Audience | None:
@@ -44,7 +45,7 @@ def audience_of(tweet: Tweet) -> Audience | None:
     if facts.is_unrestricted:
         return None
     if not facts.admits_recipients:
-        return NOBODY
+        return Audience(group_id=tweet.group_id) if tweet.group_id else NOBODY
     return Audience(facts.reaches_followers, tweet.recipient_ids)
 
 
@@ -84,6 +85,7 @@ class People:
     viewer_id: int | None = None  # None is an anonymous viewer
     users: dict[int, bytes | None] = field(default_factory=dict)  # JSON; None if gone
     relations: dict[int, Relation] = field(default_factory=dict)  # by user id
+    groups: dict[int, Group] = field(default_factory=dict)  # loaded, and readable for the viewer
 
     def may_see(
         self,
@@ -102,8 +104,8 @@ class People:
             return False
         if audience is None:
             return True
-        if not audience.admits_recipients:
-            return False
+        if audience.group_id is not None:  # this applies to the author too, who may have left
+            return audience.group_id in self.groups
         if self.viewer_id == author_id or self.viewer_id in audience.recipient_ids:
             return True
         return audience.includes_followers and self._relation(author_id).following

@@ -30,7 +30,7 @@ from common.live.log import (
     reset_clients_on_outage,
 )
 from common.text.tags import hashtags
-from grpc_services.clients import accounts, tag_follows, tweets
+from grpc_services.clients import accounts, groups, tag_follows, tweets
 from grpc_services.domain.audiences import facts_of
 from messaging.events import (
     DomainBlockChanged,
@@ -127,9 +127,7 @@ def _list_edits(
     tags_by_id = {
         tweet.id: changed_tags[tweet.id].union(hashtags(tweet.content)) for tweet in edited_tweets
     }
-    readers = _Readers(
-        {tweet.user_id for tweet in edited_tweets}, set().union(*tags_by_id.values())
-    )
+    readers = _Readers(edited_tweets, set().union(*tags_by_id.values()))
     for tweet in edited_tweets:
         tags = tags_by_id[tweet.id]
         topics = (*_list_topics(tweet, tags), *_tweet_topics(tweet.id))
@@ -146,9 +144,7 @@ def _list_edits(
 @_appends_records
 def delete_tweets(events: Sequence[TweetDeleted]) -> Iterator[Record]:
     _note_replied_and_quoted(events)
-    readers = _Readers(
-        {event.user_id for event in events}, {tag for event in events for tag in event.tags}
-    )
+    readers = _Readers(events, {tag for event in events for tag in event.tags})
     for event in events:
         topics = (*_list_topics(event, event.tags), *_tweet_topics(event.id))
         users = readers.find_allowed(event)
@@ -159,7 +155,7 @@ def delete_tweets(events: Sequence[TweetDeleted]) -> Iterator[Record]:
 @_appends_records
 def delete_reposts(events: Sequence[TweetUnreposted]) -> Iterator[Record]:
     counting.note_changed({event.tweet_id for event in events})
-    readers = _Readers({event.user_id for event in events})
+    readers = _Readers(events)
     for event in events:
         yield _home_record(DELETED, event.id, readers.of_author(event.user_id))
 
@@ -218,10 +214,17 @@ class _Readers:
     asks which of the connected users are followers.
     """
 
-    def __init__(self, author_ids: Collection[int], tags: Collection[str] = ()) -> None:
+    def __init__(
+        self,
+        entries: Collection[tweets.Tweet | TweetDeleted | TweetUnreposted],
+        tags: Collection[str] = (),
+    ) -> None:
+        posts = [entry for entry in entries if not isinstance(entry, TweetUnreposted)]
+        self._members = groups.get_member_ids({post.group_id for post in posts if post.group_id})
         self._connected = presence.find_all_connected()
         self._followed_tags = tag_follows.find_followed_tags(tags)
         self._followers: dict[int, set[int]] = {}
+        author_ids = {entry.user_id for entry in entries}
         for author_id, page in accounts.iter_first_follower_ids(author_ids):
             self._followers[author_id] = (
                 self._connected.intersection(page.items)
@@ -253,7 +256,9 @@ class _Readers:
         return sorted(self.of_tweet(tweet, ()) | self._of_recipients(tweet))
 
     def _of_recipients(self, tweet: tweets.Tweet | TweetDeleted) -> set[int]:
-        """Returns the author and the recipients, if they are connected and may read the tweet."""
+        """Returns the group's members, or the author and the recipients, if they are connected."""
+        if tweet.group_id:
+            return self._connected.intersection(self._members.get(tweet.group_id, ()))
         if not facts_of(tweet.visibility).admits_recipients:
             return set()
         return self._connected.intersection([tweet.user_id, *tweet.mentioned_ids])

@@ -51,6 +51,7 @@ _CONTEXTS: dict[str, Context] = {
     "author": "home",
     "tweet": "threads",
 }
+_BRIEF_IDS = ("id", "parent_id", "entry_id", "group_id")
 _COUNT_FIELDS = ("num_likes", "num_replies", "num_reposts", "num_quotes")
 
 
@@ -297,7 +298,7 @@ def _serialize_tweet(tweet: HydratedTweet | None, topics: Topics) -> tuple[bytes
 def _abridge(json: bytes) -> bytes:
     """Returns the fields of a new tweet by which a client counts it."""
     tweet = orjson.loads(json)
-    ids = {name: tweet[name] for name in ("id", "parent_id", "entry_id") if name in tweet}
+    ids = {name: tweet[name] for name in _BRIEF_IDS if name in tweet}
     users = {
         name: {"username": tweet[name]["username"]}
         for name in ("author", "reposted_by")

@@ -1,12 +1,15 @@
 """The streams to which an app can subscribe, and the topics of live updates that feed each."""
 
+from collections.abc import Callable
 from dataclasses import dataclass, field
+from typing import Any
 
 from accounts import operations as accounts
 from common.errors import Invalid, NotFound
 from common.http.pagination import MAX_LIMIT
 from common.live.log import HOME, NOTIFICATIONS, PUBLIC, THREADS
 from common.text.tags import require_hashtag
+from mastodon_api.groups import find_group
 from mastodon_api.params import Params
 from operations.json_types import Tweet, User
 
@@ -24,6 +27,7 @@ class Stream:
     name: str
     argument: str = ""  # a hashtag as the client spells it, or the id of a list
     topics: frozenset[str] = field(default=frozenset(), compare=False)
+    is_group: bool = field(default=False, compare=False)  # the list is one of the user's groups
 
     @property
     def label(self) -> list[str]:
@@ -40,6 +44,8 @@ class Stream:
         return ["read:statuses", "read:lists"] if self.name == "list" else ["read:statuses"]
 
     def includes(self, tweet: Tweet) -> bool:
+        if self.is_group:
+            return tweet.get("group_id") == self.argument
         if "url" in tweet and self.name == "hashtag:local":
             return False
         return bool(tweet["media"]) or not self.name.endswith(":media")
@@ -61,14 +67,22 @@ def read_stream(name: str, params: Params) -> Stream:
 
 
 def with_members(stream: Stream) -> Stream:
-    """Returns a list's stream with a topic for each current member. Raises `NotFound`."""
-    users = list_all_members(stream.argument)
+    """Returns a list's stream with a topic for each current member. Raises `NotFound`.
+
+    A group's posts come with those of Home.
+    """
+    try:
+        users = list_all_members(accounts.list_members, stream.argument)
+    except NotFound:
+        if not find_group(stream.argument):
+            raise
+        return Stream(stream.name, stream.argument, frozenset([HOME]), is_group=True)
     return Stream(stream.name, stream.argument, frozenset(f"author:{user['id']}" for user in users))
 
 
-def list_all_members(list_id: str) -> list[User]:
-    """Returns a list's members from all pages. A list has at most 500 members."""
-    pages = [accounts.list_members(list_id, limit=MAX_LIMIT)]
+def list_all_members(read: Callable[..., Any], id: str) -> list[User]:
+    """Returns all pages of a list's or a group's members, of which there are 1,000 at most."""
+    pages = [read(id, limit=MAX_LIMIT)]
     while pages[-1]["next"]:
-        pages.append(accounts.list_members(list_id, cursor=pages[-1]["next"], limit=MAX_LIMIT))
+        pages.append(read(id, cursor=pages[-1]["next"], limit=MAX_LIMIT))
     return [user for page in pages for user in page["users"]]

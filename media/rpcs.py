@@ -18,7 +18,7 @@ from grpc_services.clients import (
 from grpc_services.clients.media import Attachment, Purpose
 from grpc_services.clients.remote_images import UploadResult, WantedImage
 from grpc_services.clients.remote_people import MAX_AVATAR_BYTES, require_remote
-from grpc_services.domain.constants import Visibility
+from grpc_services.domain.constants import StoredVisibility
 from grpc_services.own_data import serve_own_data
 from grpc_services.requests import check_option, check_size
 from media import selectors
@@ -41,7 +41,7 @@ def claim(ids: Sequence[int], *, owner_id: int, purpose: Purpose) -> tuple[Attac
 
 @media.keep_for_history.implement
 def keep_for_history(ids: Collection[int], *, tweet_id: int, visibility: str) -> None:
-    check_option("visibility", visibility, get_args(Visibility))
+    check_option("visibility", visibility, get_args(StoredVisibility))
     claims.keep_for_history(ids, tweet_id=tweet_id, visibility=visibility)
 
 

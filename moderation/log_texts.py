@@ -51,6 +51,8 @@ STEP_LABELS = {
     "set_role": pgettext_lazy("what a moderator did", "Changed the role"),
     "change_access": pgettext_lazy("what a moderator did", "Changed how they log in"),
     "notify_everybody": pgettext_lazy("what a moderator did", "Notified everybody"),
+    "add_to_group": pgettext_lazy("what a moderator did", "Added to a group"),
+    "set_claim": pgettext_lazy("what a moderator did", "Changed the claim of a group"),
 }
 # The codes in the details of `set_domain` and `lift_domain`: see `federation.services.rules`.
 RULE_LABELS = {

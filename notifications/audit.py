@@ -62,7 +62,9 @@ _USER_COLUMNS: tuple[tuple[QuerySet[Any], str], ...] = (
 def iter_stored() -> Iterator[list[Key]]:
     """Yields batches of the keys of all notifications."""
     after_id = 0
-    while page := selectors.list_keys(after_id=after_id, limit=BATCH_SIZE):
+    while page := selectors.list_keys(
+        Notification.objects.all(), after_id=after_id, limit=BATCH_SIZE
+    ):
         yield [key for _, key in page]
         after_id = page[-1][0]
 

@@ -26,6 +26,10 @@ from messaging.events import (
     FollowAccepted,
     FollowRefused,
     FollowRequested,
+    GroupBellDeferred,
+    GroupClosed,
+    GroupMembersChanged,
+    GroupReadersSliced,
     ModerationDecided,
     NotificationsSliced,
     PollEnded,
@@ -64,6 +68,7 @@ def notify_of_posts(events: Sequence[TweetCreated]) -> None:
     services.ring_bells(
         {event.id: event.user_id for event in events if services.should_ring(event)}
     )
+    services.queue_group_bells(events)
     now = time.time()
     for event in events:
         NOTIFICATION_LAG.observe(max(now - event.created_at.timestamp(), 0.0))
@@ -72,6 +77,24 @@ def notify_of_posts(events: Sequence[TweetCreated]) -> None:
 def ring_more_bells(events: Sequence[BellSliced]) -> None:
     for event in events:
         services.handle_bell_slice(event)
+
+
+def ring_group_bells(events: Sequence[GroupBellDeferred]) -> None:
+    for event in events:
+        services.ring_group_bell(event)
+
+
+def apply_group_readers(events: Sequence[GroupMembersChanged] | Sequence[GroupClosed]) -> None:
+    """Hides and shows notifications about group posts, so that unread counts match the lists."""
+    for event in events:
+        user_ids = event.user_ids if isinstance(event, GroupMembersChanged) else ()
+        first_slice = GroupReadersSliced(group_id=event.group_id, user_ids=user_ids, at=event.at)
+        services.refresh_group_readers(first_slice)
+
+
+def apply_more_group_readers(events: Sequence[GroupReadersSliced]) -> None:
+    for event in events:
+        services.refresh_group_readers(event)
 
 
 def notify_of_broadcasts(events: Sequence[BroadcastSliced]) -> None:
@@ -335,6 +358,8 @@ HANDLERS: dict[str, Handler] = {
     "user.muted": refresh_muted,
     "user.unmuted": refresh_muted,
     "user.filters_changed": refresh_filtered,
+    "group.members_changed": apply_group_readers,
+    "group.closed": apply_group_readers,
     "user.suspended": refresh_caused,
     "user.restored": refresh_caused,
     "moderation.decided": notify_of_decisions,
@@ -345,6 +370,8 @@ HANDLERS: dict[str, Handler] = {
     "notifications.filtering_sliced": refresh_more_filtered,
     "notifications.edit_sliced": notify_more_of_edits,
     "notifications.bell_sliced": ring_more_bells,
+    "notifications.group_bell_deferred": ring_group_bells,
+    "notifications.group_readers_sliced": apply_more_group_readers,
 }
 
 WORKER = Worker(

@@ -145,9 +145,11 @@ def find_between(pairs: Collection[Pair]) -> list[Key]:
     return [Key(*row) for row in execute_with_values("notifications", _FIND_BETWEEN_SQL, pairs)]
 
 
-def list_keys(*, after_id: int, limit: int) -> list[tuple[int, Key]]:
-    """Returns the next notifications of all recipients with their ids, in order of id."""
-    rows = Notification.objects.filter(id__gt=after_id).order_by("id")
+def list_keys(
+    notifications: QuerySet[Notification], *, after_id: int, limit: int
+) -> list[tuple[int, Key]]:
+    """Returns the next of these notifications with their ids, in order of id."""
+    rows = notifications.filter(id__gt=after_id).order_by("id")
     return [(id, Key(*key)) for id, *key in rows.values_list("id", *_KEY_COLUMNS)[:limit]]
 
 

@@ -7,7 +7,7 @@ validates them at run time. `/schema` explains each field, and
 
 from typing import Literal, NotRequired, TypedDict
 
-from grpc_services.domain.constants import ApiNotificationKind
+from grpc_services.domain.constants import ApiNotificationKind, GroupRole
 
 
 class UserSummary(TypedDict):
@@ -179,6 +179,38 @@ class Voter(User):
     choices: list[int]
 
 
+class GroupSummary(TypedDict):
+    id: str
+    slug: str
+    name: str
+    is_closed: bool
+    role: GroupRole | None
+
+
+class Group(GroupSummary):
+    description: str
+    is_archived: bool
+    num_members: int
+    notifies: bool
+    read_up_to: str | None
+    # Only the list of groups has this.
+    has_unread: NotRequired[bool]
+    # Only a response with one group has these.
+    leaders: NotRequired[list[Author]]
+    may_manage: NotRequired[bool]
+    claim: NotRequired[str]
+
+
+class OwnGroup(GroupSummary):
+    is_archived: bool
+    has_unread: bool
+
+
+class GroupMember(User):
+    is_leader: bool
+    is_from_claim: bool
+
+
 class TweetContent(TypedDict):
     """The fields that `Tweet` and `TweetVersion` share."""
 
@@ -244,6 +276,10 @@ class Tweet(TweetContent):
     entry_id: NotRequired[str]
     reposted_by: NotRequired[Author | None]
     private_repost: NotRequired[bool]
+    # Only a group post has these.
+    group_id: NotRequired[str]
+    pinned_in_group: NotRequired[bool]
+    group: NotRequired[GroupSummary | None]
     # Only a direct message has these.
     recipient_ids: NotRequired[list[str]]
     recipients: NotRequired[list[Author]]

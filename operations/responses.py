@@ -7,9 +7,12 @@ from operations.json_types import (
     Chat,
     FeedConversation,
     Follow,
+    Group,
+    GroupMember,
     LinkPreview,
     Notification,
     NotificationRequest,
+    OwnGroup,
     Suggestion,
     Tweet,
     TweetVersion,
@@ -79,6 +82,22 @@ class VoterPage(Page):
     users: list[Voter]
 
 
+class GroupResponse(TypedDict):
+    group: Group
+
+
+class GroupList(TypedDict):
+    groups: list[Group]
+
+
+class OwnGroupList(TypedDict):
+    groups: list[OwnGroup]
+
+
+class GroupMemberPage(Page):
+    users: list[GroupMember]
+
+
 class FollowPage(Page):
     result: list[Follow]
 
@@ -129,6 +148,11 @@ class FeedPage(BoundedPage):
     count: NotRequired[int]
     limit: NotRequired[int]
     offset: NotRequired[int]
+
+
+class GroupFeedPage(FeedPage):
+    pinned: NotRequired[list[Tweet]]
+    newest_id: NotRequired[str | None]
 
 
 class ThreadPage(Page):

@@ -44,6 +44,9 @@ FRESHNESS_DECAY = 0.5
 # Relevance rises by this share if the words are adjacent and in the query's order, as in "new
 # york".
 ADJACENCY_BOOST = 0.5
+# Every hit of the restricted index has this relevance, about that of a word in 1 of 150 tweets.
+# BM25 would fall if hidden tweets have the word, which would let a reader probe them for words.
+RESTRICTED_RELEVANCE = 5.0
 
 _MS_PER_HOUR = 3_600_000
 
@@ -119,7 +122,7 @@ class Index(Protocol):
 
     @property
     def restricted(self) -> Index:
-        """The index of unlisted and followers-only tweets: see `search.indexing.routing`."""
+        """The index of the tweets that are not public: see `search.indexing.routing`."""
 
     def prepare(self) -> None:
         """Sets the mappings that apply when another program creates the index."""

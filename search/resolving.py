@@ -1,7 +1,7 @@
 """Turns a viewer's search text into a query.
 
-Operators with usernames, and `in:`, require calls to other services. So do the excluded authors,
-unless they are cached.
+The viewer's groups, operators with usernames, and `in:` require calls to other services. So do the
+excluded authors, unless they are cached.
 """
 
 from collections import defaultdict
@@ -20,13 +20,13 @@ from search.parsing.aliases import expand_aliases
 from search.parsing.expressions import Choice, Node, iter_terms, parse_expression
 from search.parsing.operators import Term
 from search.parsing.query import Condition, Filter, Query, parse
-from search.restricted_scope import find_readable_ids
+from search.restricted_scope import add_groups, find_group_traits, find_readable_ids
 from search.traits import trait
 
 _USER_OPERATORS = ("from", "to", "mentions")
 _DATE_OPERATORS = ("since", "until")
 # A tweet has only one value for each of these, so `from:alice from:bob` means alice or bob.
-_SINGLE_VALUE_OPERATORS = ("from", "to", "lang")
+_SINGLE_VALUE_OPERATORS = ("from", "to", "lang", "group")
 
 
 def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = UTC) -> Query:
@@ -36,14 +36,17 @@ def resolve(text: str, *, viewer_id: int, newest: bool = False, zone: tzinfo = U
     the number of hits would reveal their words. Raises `Invalid` beyond the limits, and
     `Unavailable` if it needs a service that is down.
     """
-    query = _resolve_text(text, viewer_id, newest, zone)
+    group_traits = find_group_traits(viewer_id)
+    query = add_groups(_resolve_text(text, viewer_id, newest, zone, group_traits), group_traits)
     if query and (author_ids := load_unsearchable_ids(viewer_id)):
         exclusion = Filter(author_ids=tuple(sorted(author_ids)), is_negated=True)
         return replace(query, filters=(*query.filters, exclusion))
     return query
 
 
-def _resolve_text(text: str, viewer_id: int, newest: bool, zone: tzinfo) -> Query:
+def _resolve_text(
+    text: str, viewer_id: int, newest: bool, zone: tzinfo, group_traits: dict[str, str]
+) -> Query:
     expanded = expand_aliases(text) if ":" in text else text
     nodes = parse_expression(expanded)
     if expanded == text and all(
@@ -52,7 +55,9 @@ def _resolve_text(text: str, viewer_id: int, newest: bool, zone: tzinfo) -> Quer
         plain = parse(text)
         return replace(plain, newest=True) if newest else plain
 
-    resolver = _Resolver(viewer_id, _find_user_ids(iter_terms(nodes), viewer_id), zone)
+    resolver = _Resolver(
+        viewer_id, _find_user_ids(iter_terms(nodes), viewer_id), zone, group_traits
+    )
     query = replace(resolver.resolve(nodes), restricted=resolver.find_restricted(nodes))
     # Without words, no tweet is more relevant than another.
     return replace(query, newest=newest or not query.has_words)
@@ -88,8 +93,11 @@ def _find_user_ids(terms: Iterable[Term], viewer_id: int) -> dict[str, int]:
 class _Resolver:
     """Resolves parsed terms for one viewer. It loads the bookmarks and follows at most once."""
 
-    def __init__(self, viewer_id: int, user_ids: dict[str, int], zone: tzinfo) -> None:
+    def __init__(
+        self, viewer_id: int, user_ids: dict[str, int], zone: tzinfo, group_traits: dict[str, str]
+    ) -> None:
         self._viewer_id, self._user_ids, self._zone = viewer_id, user_ids, zone
+        self._group_traits = group_traits
 
     def resolve(self, nodes: Sequence[Node]) -> Query:
         unique_nodes = list(dict.fromkeys(nodes))
@@ -163,6 +171,8 @@ class _Resolver:
                 return Filter(traits=(trait(operator, user_ids[0]),), foreign_text=name)
             case "from", _:
                 return Filter(author_ids=user_ids)
+            case "group", _:
+                return Filter(traits=tuple(filter(None, map(self._group_traits.get, values))))
             case "to", _:
                 return Filter(traits=tuple(trait(operator, id) for id in user_ids))
             case _:

@@ -12,6 +12,7 @@ from messaging.events import TweetCreated
 
 # ISO 639's code for an undetermined language.
 _NO_LANGUAGE = "und"
+IN_A_GROUP = "in:group"
 
 
 def from_event(event: TweetCreated) -> tuple[str, ...]:
@@ -46,6 +47,8 @@ def _traits(
         traits.append(trait("has", "quote"))
     if tweet.parent_user_id:
         traits += (trait("to", tweet.parent_user_id), trait("is", "reply"))
+    if tweet.group_id:
+        traits += (trait("group", tweet.group_id), IN_A_GROUP)
     if is_sensitive:
         traits.append(trait("is", "sensitive"))
     if mentioned_ids:

@@ -1,6 +1,6 @@
 """Converts events to updates of `num_tweets` and `last_tweeted_on` in the accounts service.
 
-`grpc_services.domain.audiences` says which tweets count. Direct messages do not.
+`grpc_services.domain.audiences` says which tweets count. Direct messages and group posts do not.
 """
 
 from collections.abc import Iterable

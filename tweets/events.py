@@ -42,6 +42,8 @@ class TweetData(Protocol):
     @property
     def visibility(self) -> str: ...
     @property
+    def group_id(self) -> int | None: ...
+    @property
     def language(self) -> str: ...
     @property
     def content_warning(self) -> str: ...
@@ -87,6 +89,7 @@ def tweet_created(tweet: TweetData, mentions: Iterable[Mention]) -> TweetCreated
         other_texts=_other_texts(tweet, attachments) if tweet.visibility != MENTIONED else (),
         is_remote=bool(tweet.url),
         has_missing_parent=tweet.parent_url is not None,
+        group_id=tweet.group_id,
     )
 
 

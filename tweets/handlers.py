@@ -14,6 +14,7 @@ from grpc_services.domain import link_previews
 from hydration.invalidate import Change, drop
 from messaging import texts
 from messaging.events import (
+    GroupPinChanged,
     ImagesChanged,
     LinkPreviewed,
     MarksChanged,
@@ -127,7 +128,9 @@ def drop_quotes(events: Sequence[QuoteAttached | QuoteDetached]) -> None:
     drop(Change(entries={id for event in events for id in (event.id, event.quote_of)}))
 
 
-def drop_changed(events: Sequence[PollEnded | PreviewChanged | PolicyChanged]) -> None:
+def drop_changed(
+    events: Sequence[PollEnded | PreviewChanged | PolicyChanged | GroupPinChanged],
+) -> None:
     drop(Change(entries=[event.tweet_id for event in events]))
 
 
@@ -220,6 +223,7 @@ HANDLERS: dict[str, Handler] = {
     "link.previewed": store_previews,
     "tweet.preview_changed": drop_changed,
     "tweet.policy_changed": drop_changed,
+    "tweet.group_pin_changed": drop_changed,
     "tweet.quote_attached": drop_quotes,
     "tweet.quote_detached": drop_quotes,
     "tweet.reposted": check_reposted,

@@ -90,6 +90,16 @@ def pin_tweet(*, user_id: int, author_id: int) -> Decision:
 
 
 @Rule
+def pin_to_profile(*, is_in_group: bool) -> Decision:
+    return not is_in_group or Invalid(_("a tweet in a group cannot be pinned to a profile"))
+
+
+@Rule
+def pin_in_group(*, is_leader: bool) -> Decision:
+    return is_leader or Forbidden(_("only the leaders of this group can pin its tweets"))
+
+
+@Rule
 def vote(*, user_id: int, author_id: int) -> Decision:
     return user_id != author_id or Forbidden(_("you cannot vote in your own poll"))
 

@@ -44,6 +44,9 @@ TOPICS = {
         "search",
         gettext_lazy("Home, lists, search operators and keys"),
     ),
+    "groups": Topic(
+        gettext_lazy("Groups"), "group", gettext_lazy("A team's own posts, and who can read them")
+    ),
     "messages": Topic(
         gettext_lazy("Messages"), "envelope", gettext_lazy("Chats, and who else can read them")
     ),

@@ -12,7 +12,7 @@ from common.http.pagination import DEFAULT_LIMIT, MAX_LIMIT
 from common.text.length import MAX_CHARACTERS
 from federation import operations as federation
 from grpc_services.domain.constants import MAX_RECIPIENTS, USERNAME_PATTERN
-from operations.json_types import Author, Tweet, User
+from operations.json_types import Author, OwnGroup, Tweet, User
 from operations.responses import index_by_name
 from tweets import operations as tweets
 
@@ -82,3 +82,13 @@ def get_tweets(ids: Iterable[str]) -> list[Tweet]:
 
 def _comma_separated_batches(items: Iterable[str]) -> Iterator[str]:
     return map(",".join, batched(items, MAX_LIMIT))
+
+
+def find_own_groups() -> list[OwnGroup]:
+    """Returns the visitor's groups, or none while the accounts service is down."""
+    if not accounts.get_cached_site_profile().has_groups:
+        return []
+    try:
+        return accounts.list_own_groups()["groups"]
+    except Unavailable:
+        return []

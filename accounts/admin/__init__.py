@@ -2,7 +2,7 @@ from accounts.admin import (
     admission,
     announcements,
     follows,
-    groups,
+    roles,
     site_pages,
     site_profile,
     users,

@@ -4,12 +4,12 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from datetime import datetime
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from django import forms
 from django.conf import settings
 from django.contrib import admin, messages
-from django.db.models import DateTimeField, Model, QuerySet
+from django.db.models import DateTimeField, Exists, Model, OuterRef, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.template.loader import render_to_string
 from django.utils import timezone
@@ -27,6 +27,7 @@ from django.utils.translation import (
 from accounts import permissions, services
 from accounts.admin.adding import AddOnceAdmin
 from accounts.models import Application, Invitation, RefusedDomain, User
+from accounts.selectors.groups import select_managed
 from accounts.selectors.invitations import is_open, is_unauthorized
 from accounts.selectors.waiting import APPROVE_PERMISSION
 from common.admin import DateTimePickerField, LargeTableAdmin
@@ -178,7 +179,20 @@ class InvitationAdmin(AddOnceAdmin, AdmissionAdmin):
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Invitation]:
         invitations: QuerySet[Invitation] = super().get_queryset(request)
-        return invitations.annotate(is_unauthorized=is_unauthorized())
+        # Another moderator could enter a closed group with the link and a second account.
+        named_groups = Invitation.groups.through.objects.filter(invitation_id=OuterRef("id"))
+        of_others = named_groups.exclude(invitation__created_by=str(request.user))
+        return invitations.annotate(
+            is_unauthorized=is_unauthorized(), is_withheld=Exists(of_others)
+        )
+
+    def get_fields(self, request: HttpRequest, obj: Invitation | None = None) -> Any:
+        manages_groups = select_managed(cast(User, request.user)).exists()
+        return (*self.fields, "groups") if obj is None and manages_groups else self.fields
+
+    def formfield_for_manytomany(self, db_field: Any, request: HttpRequest, **kwargs: Any) -> Any:
+        groups = select_managed(cast(User, request.user))
+        return db_field.formfield(queryset=groups, widget=forms.CheckboxSelectMultiple)
 
     @admin.display(description=pgettext_lazy("noun", "Link"))
     def link(self, invitation: Invitation) -> str:
@@ -188,6 +202,8 @@ class InvitationAdmin(AddOnceAdmin, AdmissionAdmin):
             return pgettext("invitation", "(used up)")
         if invitation.expires_at <= timezone.now():
             return pgettext("invitation", "(expired)")
+        if getattr(invitation, "is_withheld", False):
+            return _("(it is for groups, so only its maker sees the link)")
         return format_html(
             '<span class="invitation">{}/signup?invitation={}</span> {}',
             settings.SITE_URL,

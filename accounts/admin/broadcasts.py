@@ -16,6 +16,7 @@ from accounts.selectors.broadcasts import select_mailed, select_notified
 from accounts.services import broadcasts
 from common.errors import Forbidden, NotFound, ServiceError
 from common.ids import require_id
+from common.limits.counts import MAX_BROADCASTS_PER_DAY
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -32,7 +33,7 @@ def notify_everybody(request: HttpRequest, tweet_id: str) -> HttpResponse:
             "text": format_text(broadcasts.get_tweet_to_broadcast(user, id)),
             "num_notified": select_notified(user.id).count(),
             "num_mailed": select_mailed(user.id).count(),
-            "max_per_day": broadcasts.MAX_PER_DAY,
+            "max_per_day": MAX_BROADCASTS_PER_DAY,
         }
     except NotFound:
         raise Http404 from None

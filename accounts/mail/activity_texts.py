@@ -27,6 +27,16 @@ ACTIVITY_TEXTS = {
             "%(unsubscribe_url)s"
         ),
     ),
+    "group_broadcast": (
+        _("A post for %(group)s on %(site)s, from @%(author)s"),
+        _("@%(author)s wrote on %(time)s:"),
+        "%(text)s",
+        _("Open the post: %(url)s/t/%(tweet_id)s"),
+        _(
+            "A leader has notified the members of this group. Stop such e-mails, also those for "
+            "the whole site:\n%(unsubscribe_url)s"
+        ),
+    ),
     "auto_deletion": (
         _("Your old posts on %(site)s will be deleted"),
         _("Automatic deletion was turned on or changed for @%(username)s. It begins in 24 hours."),

@@ -1,4 +1,4 @@
-"""The mail of *Notify everybody*. It is the only one with the text of a tweet."""
+"""The mail of *Notify everybody* and *Notify the group*. No other has the text of a tweet."""
 
 from collections.abc import Callable
 from datetime import UTC
@@ -10,7 +10,7 @@ from django.utils.translation import pgettext
 
 from accounts.mail import texts
 from accounts.mail.delivery import Outcome
-from accounts.models import QueuedMail, User
+from accounts.models import MemberGroup, QueuedMail, User
 from accounts.selectors.broadcasts import select_mailed
 from common.tokens.unsubscribe_links import BROADCASTS, make_unsubscribe_url
 from grpc_services.clients import tweets
@@ -27,22 +27,27 @@ def format_text(tweet: tweets.Tweet) -> str:
 def prepare(mail: QueuedMail) -> Callable[[], Outcome] | None:
     """Returns a function that sends the mail, or None if the mail is no longer wanted.
 
-    It reads the tweet, its author and the recipient as they are now.
+    It reads the tweet, its author, the recipient and their membership as they are now, because a
+    mail can wait for days.
     """
     tweet = next(iter(tweets.get_tweets([mail.tweet_id or 0])), None)
     author = tweet and User.objects.active().filter(id=tweet.user_id).first()
-    user = author and select_mailed(author.id).filter(id=mail.user_id or 0).first()
-    if not (tweet and author and user):
+    if not (tweet and author):
         return None
-    return partial(_send, tweet, author=author, user=user)
+    user = select_mailed(author.id, tweet.group_id).filter(id=mail.user_id or 0).first()
+    if user is None:
+        return None
+    group = MemberGroup.objects.get(id=tweet.group_id) if tweet.group_id else None
+    return partial(_send, tweet, author=author, user=user, group_name=group.name if group else "")
 
 
-def _send(tweet: tweets.Tweet, *, author: User, user: User) -> Outcome:
+def _send(tweet: tweets.Tweet, *, author: User, user: User, group_name: str) -> Outcome:
     with texts.in_language_of(user.id):
         # The mail may arrive days later, when "tonight" means another night.
         time_format = pgettext("date format", "l, j F Y, \\a\\t H:i e")
         return texts.send(
-            KIND,
+            "group_broadcast" if group_name else KIND,
+            group=group_name,
             email=user.email,
             username=user.username,
             author=author.username,

@@ -28,7 +28,7 @@ _RECLAIMING = "accounts.reclaiming"  # such a link expires with its row
 LINK_LIFETIMES = {CONFIRMING: timedelta(days=3), LINKING: timedelta(hours=1)}
 
 # The subject and the paragraphs of each kind of mail. Anybody can have mail sent to any address, so
-# the username is the only user-supplied text in them. A moderator's `broadcast` is the exception.
+# the username is the only user-supplied text in them. The two broadcasts are the exceptions.
 TEXTS: Mapping[str, tuple[str | Promise, ...]] = {
     **ACCESS_TEXTS,
     **ACTIVITY_TEXTS,

@@ -10,6 +10,7 @@ from accounts.models.former_usernames import FormerUsername
 from accounts.models.identities import Identity
 from accounts.models.logins import FACTOR_METHODS, Login, Method, PendingLogin, Step
 from accounts.models.mails import Alert, DroppedMails, LastUnreadMail, QueuedMail
+from accounts.models.member_groups import MemberGroup, Membership
 from accounts.models.moves import Move
 from accounts.models.owned import FeaturedTag, Filter, FilterGroup, ListMember, PeopleList
 from accounts.models.preferences import Preferences

@@ -9,6 +9,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
+from accounts.models.member_groups import MemberGroup
 from accounts.models.owned import Keyed
 from accounts.usernames import MAX_LENGTH
 
@@ -40,6 +41,16 @@ class Invitation(Keyed):
     expires_at = models.DateTimeField(gettext_lazy("Valid until"), default=in_a_week)
     # the username of the staff member who created the invitation
     created_by = models.CharField(gettext_lazy("Created by"), max_length=MAX_LENGTH, editable=False)
+    groups = models.ManyToManyField(
+        MemberGroup,
+        blank=True,
+        related_name="+",
+        verbose_name=gettext_lazy("Groups"),
+        help_text=gettext_lazy(
+            "New members join these groups, and can read their earlier posts. Only you see the "
+            "link of such an invitation."
+        ),
+    )
 
     class Meta:
         verbose_name = gettext_lazy("invitation")

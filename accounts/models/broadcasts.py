@@ -1,4 +1,4 @@
-"""The tweets of which a moderator has notified everybody."""
+"""The tweets of which a moderator has notified everybody, or a leader their group."""
 
 from typing import ClassVar
 
@@ -12,6 +12,8 @@ class Broadcast(models.Model):
     tweet_id = models.BigIntegerField(primary_key=True)
     # the tweet's author
     user_id = models.BigIntegerField(db_index=True)
+    # the tweet's group, whose members alone are notified
+    group_id = models.BigIntegerField(null=True)
     created_at = models.DateTimeField(default=timezone.now, db_index=True)
     # The members up to this id are done. It is null once all are.
     cursor = models.BigIntegerField(null=True, default=0)

@@ -2,7 +2,7 @@
 
 import re
 import unicodedata
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from django.conf import settings
@@ -25,6 +25,7 @@ class Claims(NamedTuple):
     is_email_verified: bool = False
     is_member: bool = False  # matches OIDC_MEMBERS
     is_moderator: bool = False  # matches OIDC_MODERATORS
+    group_claims: Sequence[str] = ()  # the claims of groups that the person has
 
     def verifies(self, email: str) -> bool:
         return (
@@ -32,7 +33,7 @@ class Claims(NamedTuple):
         )
 
 
-def read_claims(fields: Mapping[str, Any]) -> Claims:
+def read_claims(fields: Mapping[str, Any], group_claims: Iterable[str] = ()) -> Claims:
     email = with_ascii_domain(_read_text(fields, "email"))
     return Claims(
         issuer=settings.OIDC_ISSUER,
@@ -42,6 +43,7 @@ def read_claims(fields: Mapping[str, Any]) -> Claims:
         is_email_verified=fields.get("email_verified") is True,
         is_member=settings.OIDC_MEMBERS == ["*"] or _matches(fields, settings.OIDC_MEMBERS),
         is_moderator=_matches(fields, settings.OIDC_MODERATORS),
+        group_claims=tuple(claim for claim in group_claims if _matches(fields, [claim])),
     )
 
 

@@ -16,6 +16,7 @@ from accounts.operations.directory import (
     list_directory,
     list_directory_by_name,
     list_directory_in_order,
+    list_group_candidates,
 )
 from accounts.operations.discovery import (
     dismiss_suggestion,
@@ -70,6 +71,24 @@ from accounts.operations.follows import (
     list_following_of,
     unfollow,
     unfollow_user,
+)
+from accounts.operations.groups import (
+    add_group_members,
+    change_membership,
+    create_group,
+    delete_group,
+    get_group,
+    get_group_by_slug,
+    join_group,
+    leave_group,
+    list_group_members,
+    list_groups,
+    list_own_groups,
+    notify_group,
+    preview_group_broadcast,
+    remove_group_member,
+    set_group_leader,
+    update_group,
 )
 from accounts.operations.lists import (
     add_member,

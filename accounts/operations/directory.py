@@ -3,8 +3,9 @@
 from accounts.examples import user_with_relation
 from accounts.operations.shared import lists_people
 from accounts.presentation import serialize_person
-from accounts.selectors import directory
+from accounts.selectors import directory, groups
 from accounts.serializers.directory import (
+    CandidatesQuery,
     DirectoryQuery,
     NamedDirectoryQuery,
     OrderedDirectoryQuery,
@@ -37,6 +38,26 @@ def list_directory_by_name(caller: SignedIn, limit: int, cursor: str | None = No
     require_members_only()
     people, next_cursor = directory.list_by_shown_name(caller.viewer_id, cursor=cursor, limit=limit)
     return {"users": list(map(serialize_person, people)), "next": next_cursor}
+
+
+@operation(
+    "GET",
+    internal=True,
+    scope="read",
+    query=CandidatesQuery,
+    returns=responses.UserPage,
+)
+def list_group_candidates(
+    caller: SignedIn, group_id: str, limit: int, cursor: str | None = None
+) -> Json:
+    """Returns a page of *Members* without the people who are in the group. It may be empty."""
+    require_members_only()
+    id = int(group_id)
+    groups.get_access(id, user_id=caller.viewer_id).check_may_manage()
+    member_ids = set(groups.get_member_ids([id]).get(id, ()))
+    people, next_cursor = directory.list_by_shown_name(caller.viewer_id, cursor=cursor, limit=limit)
+    users = [serialize_person(person) for person in people if person.user.id not in member_ids]
+    return {"users": users, "next": next_cursor}
 
 
 @operation(

@@ -1,11 +1,12 @@
-"""The calls about follows, blocks, mutes, lists and followed hashtags."""
+"""The calls about follows, blocks, mutes, lists, groups and followed hashtags."""
 
 from collections.abc import Collection
 
 from accounts import selectors, services
+from accounts.selectors import groups as group_selectors
 from accounts.selectors.relations import contacts as contact_selectors
 from common.http.pagination import Page
-from grpc_services.clients import accounts, bells, contacts, filters, lists, tag_follows
+from grpc_services.clients import accounts, bells, contacts, filters, groups, lists, tag_follows
 from grpc_services.clients.accounts import MAX_FOLLOWER_IDS, MAX_FOLLOWS, MAX_TAGS
 from grpc_services.clients.bells import MAX_BELLS, Bell
 from grpc_services.requests import check_size
@@ -13,6 +14,10 @@ from grpc_services.requests import check_size
 accounts.find_relations.implement(selectors.find_relations)
 accounts.list_follower_ids.implement(selectors.get_follower_ids)
 accounts.remove_follows.implement(services.remove_relations)
+groups.check_readable.implement(group_selectors.check_readable)
+groups.get_member_ids.implement(group_selectors.get_member_ids)
+groups.get_readable_groups.implement(group_selectors.get_readable_groups)
+groups.list_readable.implement(group_selectors.list_readable)
 lists.get_member_ids.implement(selectors.get_member_ids)
 tag_follows.get_followed_tags.implement(selectors.get_followed_tags)
 

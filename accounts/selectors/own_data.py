@@ -25,6 +25,7 @@ from accounts.models import (
     Grant,
     Identity,
     ListMember,
+    Membership,
     Move,
     Mute,
     Note,
@@ -116,6 +117,17 @@ def _serialize_lists(lists: Sequence[PeopleList]) -> Iterator[Row]:
     )
 
 
+def _serialize_membership(membership: Membership) -> Row:
+    return {
+        "group_id": str(membership.group_id),
+        "slug": membership.group.slug,
+        "name": membership.group.name,
+        "is_leader": membership.is_leader,
+        "notifies": membership.notifies,
+        "created_at": created_at(membership.id),
+    }
+
+
 def _serialize_filter(muted_word: Filter) -> Row:
     data = {name: getattr(muted_word, name) for name in ("phrase", "whole_word", "action", "until")}
     return data | {"contexts": muted_word.contexts.split()}
@@ -177,6 +189,10 @@ OWN_DATA = {
     "notes": _relation_source(Note, "text"),
     "lists": Source(
         lambda id: PeopleList.objects.filter(user_id=id), _serialize_lists, page_size=10
+    ),
+    "groups": Source(
+        lambda id: Membership.objects.filter(user_id=id).select_related("group"),
+        per_row(_serialize_membership),
     ),
     "muted_words": Source(lambda id: Filter.objects.filter(user_id=id), per_row(_serialize_filter)),
     "hashtags": Source(

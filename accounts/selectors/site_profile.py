@@ -1,6 +1,6 @@
 """Reads the site's name, logo and colour."""
 
-from accounts.models import Announcement, SiteImage, SitePage, SiteProfile
+from accounts.models import Announcement, MemberGroup, SiteImage, SitePage, SiteProfile
 from accounts.selectors.site_pages import render_site_page
 from common.site import profile
 from hydration.shapes import Json
@@ -15,6 +15,7 @@ def load_site_profile() -> Json:
         "image_digests": dict(SiteImage.objects.values_list("kind", "digest")),
         "introductions": {page.name: render_site_page(page) for page in introductions},
         "has_announcements": Announcement.objects.current().exists(),
+        "has_groups": MemberGroup.objects.exists(),
     }
 
 

@@ -7,7 +7,7 @@ from rest_framework import serializers
 
 from accounts.selectors.directory import ORDERS
 from common.http.pagination import LimitField, NumberField
-from common.http.serializers import OptionField
+from common.http.serializers import IdField, OptionField
 from grpc_services.domain.constants import USERNAME_PATTERN
 
 MAX_OFFSET = 10_000
@@ -36,3 +36,7 @@ class OrderedDirectoryQuery(serializers.Serializer[Any]):
     order = OptionField(list(ORDERS))
     offset = NumberField(min_value=0, max_value=MAX_OFFSET)
     limit = LimitField()
+
+
+class CandidatesQuery(NamedDirectoryQuery):
+    group_id = IdField()

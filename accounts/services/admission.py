@@ -13,6 +13,11 @@ def is_valid_invitation(code: str) -> bool:
     return bool(code) and _usable(code).exists()
 
 
+def names_groups(code: str) -> bool:
+    """Returns whether the invitation is valid, and adds people to a group."""
+    return bool(code) and _usable(code).filter(groups__isnull=False).exists()
+
+
 def check_invitation(code: str) -> None:
     if not is_valid_invitation(code):
         raise _invalid_invitation_error()

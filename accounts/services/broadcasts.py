@@ -1,4 +1,4 @@
-"""Notifies all members of a members-only site of a moderator's tweet, in slices."""
+"""Notifies all members of a members-only site, or of one of its groups, of a tweet, in slices."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -12,15 +12,17 @@ from accounts.mail.broadcast import KIND
 from accounts.mail.pacing import get_gap
 from accounts.models import Broadcast, Preferences, QueuedMail, User
 from accounts.selectors.broadcasts import select_mailed, select_notified
+from accounts.selectors.groups import get_access
 from accounts.services.moderation_log import publish_log_entry
 from common.database.transactions import atomic, lock
 from common.errors import Conflict, Invalid, no_such
+from common.limits.counts import MAX_BROADCASTS_PER_DAY
 from common.site.members_only import require_members_only
 from grpc_services.clients import tweets
+from grpc_services.domain.group_writers import check_may_write
 from messaging import outbox, periodic
 from messaging.events import BroadcastSliced
 
-MAX_PER_DAY = 5
 SLICE_SIZE = 500
 
 
@@ -39,30 +41,58 @@ def get_tweet_to_broadcast(user: User, tweet_id: int) -> tweets.Tweet:
         raise Invalid(_("this post is a reply"))
     if tweet.imported:
         raise Invalid(_("this post was imported"))
-    _require_room(tweet.id)
+    _require_room(tweet)
+    return tweet
+
+
+def get_group_post_to_broadcast(user_id: int, tweet_id: int) -> tweets.Tweet:
+    """Returns the tweet, or raises the reason why the user cannot notify its group of it."""
+    require_members_only()
+    tweet = next(iter(tweets.get_readable([tweet_id], viewer_id=user_id)), None)
+    if tweet is None or tweet.group_id is None:
+        raise no_such("post")
+    permissions.notify_group.check(
+        is_leader=get_access(tweet.group_id, user_id=user_id).is_leader,
+        is_author=tweet.user_id == user_id,
+    )
+    check_may_write(tweet.group_id, user_id=user_id)
+    if tweet.parent_id is not None:
+        raise Invalid(_("this post is a reply"))
+    _require_room(tweet)
     return tweet
 
 
 def start_broadcast(user: User, tweet_id: int) -> None:
     tweet = get_tweet_to_broadcast(user, tweet_id)
     with atomic("accounts"):
-        lock("accounts", "broadcasts")
-        _require_room(tweet.id)
-        Broadcast.objects.create(tweet_id=tweet.id, user_id=user.id)
+        _create(tweet)
         publish_log_entry(
             "notify_everybody", user_id=None, moderator=user.username, tweet_id=tweet.id
         )
 
 
-def _require_room(tweet_id: int) -> None:
-    if Broadcast.objects.filter(tweet_id=tweet_id).exists():
+def start_group_broadcast(user_id: int, tweet_id: int) -> None:
+    tweet = get_group_post_to_broadcast(user_id, tweet_id)
+    with atomic("accounts"):
+        _create(tweet)
+
+
+def _create(tweet: tweets.Tweet) -> None:
+    lock("accounts", "broadcasts")
+    _require_room(tweet)
+    Broadcast.objects.create(tweet_id=tweet.id, user_id=tweet.user_id, group_id=tweet.group_id)
+
+
+def _require_room(tweet: tweets.Tweet) -> None:
+    if Broadcast.objects.filter(tweet_id=tweet.id).exists():
         raise Conflict(_("everybody has already been notified of this post"))
     recent = Broadcast.objects.filter(created_at__gt=timezone.now() - timedelta(days=1))
-    if recent.count() >= MAX_PER_DAY:
-        raise Conflict(
-            _("the site notifies everybody of %(limit)s posts in 24 hours at most")
-            % {"limit": MAX_PER_DAY}
-        )
+    if recent.filter(group_id=tweet.group_id).count() >= MAX_BROADCASTS_PER_DAY:
+        if tweet.group_id:
+            problem = _("a group is notified of %(limit)s posts in 24 hours at most")
+        else:
+            problem = _("the site notifies everybody of %(limit)s posts in 24 hours at most")
+        raise Conflict(problem % {"limit": MAX_BROADCASTS_PER_DAY})
 
 
 def _select_unfinished() -> QuerySet[Broadcast]:
@@ -77,7 +107,8 @@ def send_broadcasts() -> None:
         broadcast = _select_unfinished().first()
         if broadcast is None:
             return
-        members = select_notified(broadcast.user_id).filter(id__gt=broadcast.cursor or 0)
+        members = select_notified(broadcast.user_id, broadcast.group_id)
+        members = members.filter(id__gt=broadcast.cursor or 0)
         ids = list(members.order_by("id").values_list("id", flat=True)[:SLICE_SIZE])
         if ids:
             _queue_mails(broadcast, ids)

@@ -3,8 +3,9 @@
 from django.utils import timezone
 
 from accounts import permissions
-from accounts.models import User
+from accounts.models import Membership, User
 from accounts.selectors.roles import MEMBER, get_role
+from accounts.services import memberships
 from accounts.services.admission import withdraw_admitting_invitation
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.mailing import warn_owner
@@ -17,7 +18,7 @@ from common.errors import no_such
 def mark_as_left(
     *, user_id: int, by_superuser: bool = True, moderator: str = "", reason: str = ""
 ) -> int:
-    """Ends the sessions, apps and role, and the invitation that admitted the member. Idempotent.
+    """Ends the sessions, apps, role, memberships and the admitting invitation. Idempotent.
 
     Returns the number of open invitations that the member had made, which are withdrawn too.
     The member gets a mail without the reason. If `moderator` is given, the log gets the reason.
@@ -35,13 +36,14 @@ def mark_as_left(
         withdraw_admitting_invitation(user)
         user.left_at = timezone.now()
         end_all_sessions(user, "left_at")
+        memberships.remove(Membership.objects.filter(user_id=user_id))
         warn_owner("left", user)
         publish_log_entry("mark_as_left", reason, user_id=user_id, moderator=moderator)
     return num_withdrawn
 
 
 def readmit(*, user_id: int, by_superuser: bool = True, moderator: str = "") -> None:
-    """Lets the member log in again. Their sessions and their role do not return. Idempotent."""
+    """Lets the member log in again. Sessions, role and memberships do not return. Idempotent."""
     with atomic("accounts"):
         user = _lock(user_id, by_superuser=by_superuser)
         if user.has_left:

@@ -22,11 +22,12 @@ from accounts.models import (
     User,
 )
 from accounts.oidc.claims import Claims
-from accounts.services.admission import check_domain, check_invitation, use_invitation
+from accounts.services.admission import check_domain, check_invitation, names_groups, use_invitation
 from accounts.services.alerts import alert_of_application
 from accounts.services.auth.identities import add_identity, reserve_identity
 from accounts.services.auth.sessions import Session, start_session
 from accounts.services.mailing import check_mail_rate, queue_mail
+from accounts.services.memberships import admit_invited
 from common.database.transactions import atomic, prune, violates_constraint, with_new_id
 from common.errors import Conflict, Invalid, NotFound, TooMany
 from common.field_errors import name_field
@@ -86,7 +87,7 @@ def create_account(
     if claims is None:
         permissions.register_with_password.check(password_login=settings.PASSWORD_LOGIN)
     registration = "open" if claims and claims.is_member else settings.REGISTRATION
-    if registration == "open":
+    if registration == "open" and not names_groups(invitation):
         invitation = ""
     if invitation:
         check_invitation(invitation)
@@ -254,6 +255,8 @@ def _create_user(
             # An account with this name may have been deleted since `_refuse_taken` ran.
             if FormerUsername.is_former(username):
                 raise _former_name_error()
+            if invitation:
+                admit_invited(user, used)
             if claims:
                 add_identity(user, claims)
             if page_language:

@@ -30,6 +30,7 @@ SECTIONS = (
     Section("accounts", "hashtags", "Followed hashtags"),
     Section("accounts", "featured_hashtags", "Featured hashtags"),
     Section("accounts", "lists", "Lists"),
+    Section("accounts", "groups", "Groups that you are in"),
     Section("accounts", "notes", "Notes about people"),
     Section("accounts", "blocks", "Blocked accounts"),
     Section("accounts", "domain_blocks", "Blocked servers", needs_federation=True),

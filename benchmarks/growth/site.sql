@@ -252,3 +252,22 @@ SELECT 'family:' || md5((-g)::text), now() + '1 day' FROM generate_series(1, $N)
 INSERT INTO accounts_identity (user_id, issuer, subject, logged_in_at, is_expired)
 SELECT uid(n), '$ISSUER', name_of(n), now() - CASE n % 4 WHEN 0 THEN 40 ELSE n % 29 END * interval '1 day', n % 4 = 0
 FROM generate_series(100, $N) n;
+
+-- There are 50 groups, and `plain` leads the first ten. Group 1 has 500 other members, and the others ten.
+-- Each has an entry for every tenth person of the site, and half of them are replies. Group 1 has an old pin.
+INSERT INTO accounts_membergroup (id, slug, name, is_closed) SELECT g, 'team' || g, 'Team ' || g, g <> 50
+FROM generate_series(1, 50) g;
+INSERT INTO accounts_membership (id, group_id, user_id, is_leader, notifies, read_up_to)
+SELECT tid(row_number() OVER ()), g, uid(n), n = 5, true, tid($T / 2) FROM (
+  SELECT g, 5 n FROM generate_series(1, 10) g
+  UNION SELECT g, 9 + n FROM generate_series(1, 50) g, generate_series(1, CASE g WHEN 1 THEN 500 ELSE 10 END) n
+) p;
+INSERT INTO tweets_tweet (id, user_id, created_at, visibility, group_id, content, parent_id, root_id, parent_user_id,
+  num_replies, last_reply_id, pinned_in_group_at)
+SELECT id, uid(10 + n % 10), at(id), 'group', g, 'Training ' || n, parent, parent,
+  CASE WHEN parent > 0 THEN uid(10 + (n - 1) % 10) END, n % 2, CASE WHEN n % 2 = 1 THEN id + step END,
+  CASE WHEN g = 1 AND n = 1 THEN at(id) END
+FROM generate_series(1, 50) g, generate_series(1, $N / 20 * 2) n,
+  LATERAL (SELECT tid($T / ($N / 10)) - tid(0) step) s, LATERAL (SELECT tid(0) + n * step - 100 - g id) i,
+  LATERAL (SELECT CASE WHEN n % 2 = 0 THEN id - step END parent) p
+ORDER BY id;

@@ -48,6 +48,7 @@ class PublicProfile:
     images: dict[str, str]  # a URL without a host for each kind
     introductions: dict[str, str]  # the HTML of the site pages `front` and `about`, if written
     has_announcements: bool
+    has_groups: bool  # it only saves calls and hides links, because it may be out of date
 
 
 def get_cached(load: Callable[[], Mapping[str, Any]]) -> PublicProfile:
@@ -94,4 +95,5 @@ def _with_defaults(stored: Mapping[str, Any]) -> PublicProfile:
         images={kind: image_url(kind, digests.get(kind)) for kind in DEFAULT_IMAGES},
         introductions=stored.get("introductions", {}),
         has_announcements=stored.get("has_announcements", False),
+        has_groups=stored.get("has_groups", False),
     )

@@ -1,4 +1,4 @@
-"""Delivers tweets to the followers of hashtags, and direct messages to their recipients.
+"""Delivers tweets to the followers of hashtags, to groups, and to the recipients of messages.
 
 Followers of a hashtag get its public tweets. A direct message goes to its author and to the
 mentioned users who follow the author.
@@ -12,11 +12,11 @@ from common.text.tags import hashtags
 from feed.repair import expected
 from feed.storage import writes
 from feed.storage.writes import Delivery
-from grpc_services.clients import accounts, tag_follows, tweets
+from grpc_services.clients import accounts, groups, tag_follows, tweets
 from grpc_services.clients.accounts import MAX_TAGS
 from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet
 from grpc_services.domain.audiences import facts_of
-from messaging.events import TweetCreated, TweetDeleted, TweetReposted, TweetUnreposted
+from messaging.events import Event, TweetCreated, TweetDeleted, TweetReposted, TweetUnreposted
 
 
 def is_for_followers(event: TweetCreated | TweetDeleted | TweetReposted | TweetUnreposted) -> bool:
@@ -31,6 +31,16 @@ def deliveries_to_mentioned(events: Iterable[TweetCreated]) -> Iterator[Delivery
         mentioned_ids = {*event.mentioned_ids, event.parent_user_id or event.user_id}
         followers = accounts.find_followers(event.user_id, among=mentioned_ids)
         yield Delivery(event.user_id, [event.id], [event.user_id, *followers])
+
+
+def deliveries_to_groups(events: Iterable[Event]) -> Iterator[Delivery]:
+    """Yields deliveries of the group posts among the events to their groups' present members."""
+    entry_ids: dict[int, list[int]] = {}
+    for event in events:
+        if isinstance(event, TweetCreated | TweetDeleted) and event.group_id:
+            entry_ids.setdefault(event.group_id, []).append(event.id)
+    for group_id, member_ids in groups.get_member_ids(entry_ids).items():
+        yield Delivery(None, entry_ids[group_id], member_ids)
 
 
 def deliveries_by_tags(tags: Mapping[int, Collection[str]]) -> Iterator[Delivery]:

@@ -39,7 +39,7 @@ def remove_entries(events: Sequence[TweetDeleted] | Sequence[TweetUnreposted]) -
     """
     deleted_user_ids = accounts.find_deleted({event.user_id for event in events})
     by_author = defaultdict(list)
-    deliveries = []
+    deliveries = list(recipients.deliveries_to_groups(events))
     for event in events:
         if _is_message(event):
             deliveries.append(Delivery(None, [event.id], [event.user_id, *event.mentioned_ids]))

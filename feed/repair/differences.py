@@ -8,7 +8,7 @@ from django.conf import settings
 
 from common.ids import MAX_ID, created_at
 from feed.fanout.deliver import FRESH_SLICE_SECONDS
-from feed.repair.expected import newest_entries, sources_of
+from feed.repair.expected import Sources, newest_entries, sources_of
 from feed.storage import reads
 from feed.storage.redis_lists import SLACK
 from grpc_services.clients import accounts, tweets
@@ -53,19 +53,22 @@ def compare(viewer_id: int) -> Difference:
         expected_ids = [id for id in expected_ids if id >= floor]
     return Difference(
         missing=sorted(set(expected_ids).difference(timeline.ids), reverse=True),
-        surplus=_by_others(set(timeline.ids) - set(allowed_ids), sources.author_ids),
+        surplus=_from_elsewhere(set(timeline.ids) - set(allowed_ids), sources),
         out_of_order=_out_of_order(timeline.ids),
     )
 
 
-def _by_others(entries: Collection[int], author_ids: Collection[int]) -> list[int]:
-    """Returns the existing entries by visible authors outside `author_ids`, newest first."""
-    existing_tweets = tweets.get_tweets(list(entries))
-    authors = {tweet.entry_id: tweet.reposted_by_id or tweet.user_id for tweet in existing_tweets}
-    other_authors = accounts.get_users(set(authors.values()).difference(author_ids))
-    return sorted(
-        (entry for entry, author in authors.items() if author in other_authors), reverse=True
-    )
+def _from_elsewhere(entries: Collection[int], sources: Sources) -> list[int]:
+    """Returns the existing entries of other groups, or by other visible authors, newest first."""
+    authors, surplus_ids = {}, []
+    for tweet in tweets.get_tweets(list(entries)):
+        if tweet.group_id is None:
+            authors[tweet.entry_id] = tweet.reposted_by_id or tweet.user_id
+        elif tweet.group_id not in sources.group_ids:
+            surplus_ids.append(tweet.id)
+    other_authors = accounts.get_users(set(authors.values()).difference(sources.author_ids))
+    surplus_ids += (entry for entry, author in authors.items() if author in other_authors)
+    return sorted(surplus_ids, reverse=True)
 
 
 def _out_of_order(entries: Sequence[int]) -> list[int]:

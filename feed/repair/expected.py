@@ -6,25 +6,27 @@ from dataclasses import dataclass
 from django.conf import settings
 
 from feed.storage.reads import Timeline
-from grpc_services.clients import accounts, tag_follows, tweets
+from grpc_services.clients import accounts, groups, tag_follows, tweets
 from grpc_services.clients.tweets import FollowedTag
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sources:
-    """The authors and hashtags whose entries a timeline holds."""
+    """The authors, hashtags and groups whose entries a timeline holds."""
 
     author_ids: Sequence[int]
     tags: Sequence[FollowedTag] = ()
+    group_ids: Sequence[int] = ()
     # The timeline's owner. If it is set, that user's direct messages are included.
     viewer_id: int | None = None
 
 
 def sources_of(viewer_id: int) -> Sources:
-    """Returns the user, and everyone and every hashtag that the user follows."""
+    """Returns the user, the user's groups, and everyone and every hashtag that the user follows."""
     return Sources(
         author_ids=[viewer_id, *accounts.iter_following_ids(viewer_id)],
         tags=[FollowedTag(tag=tag, after_id=0) for tag in tag_follows.get_followed_tags(viewer_id)],
+        group_ids=[group.id for group in groups.list_readable(viewer_id) if group.role],
         viewer_id=viewer_id,
     )
 
@@ -38,7 +40,11 @@ def newest_entries(sources: Sources, *, limit: int, before_id: int | None = None
         before_id=before_id,
         limit=limit,
     )
-    return [entry.id for entry in entries]
+    ids = [entry.id for entry in entries]
+    if not sources.group_ids:
+        return ids
+    ids += groups.list_post_ids(sources.group_ids, before_id=before_id, limit=limit)
+    return sorted(ids, reverse=True)[:limit]
 
 
 def entries_of(author_id: int, *, viewer_id: int | None = None) -> list[int]:

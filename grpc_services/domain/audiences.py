@@ -1,7 +1,8 @@
 """The meaning of each visibility. Code that treats visibilities differently asks this table.
 
-A visibility that the table lacks has no fact, so its tweets reach nobody. `hydration.visibility`
-applies the facts to one viewer.
+A visibility that the table lacks has no fact, so its tweets reach nobody. `group` has no fact
+either, because only membership admits to a group. `hydration.visibility` applies the facts to one
+viewer.
 """
 
 from typing import NamedTuple

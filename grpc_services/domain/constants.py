@@ -56,6 +56,10 @@ MENTIONED: Visibility = "mentioned"
 VISIBILITIES: tuple[Visibility, ...] = get_args(Visibility)
 # A stored tweet may also be for a group. No request, preference, import or remote post names that.
 StoredVisibility = Literal[Visibility, "group"]
+GROUP: Final = "group"
+
+GroupRole = Literal["leader", "member"]
+MAX_GROUP_SLUG_LENGTH, MAX_GROUP_NAME_LENGTH, MAX_GROUP_DESCRIPTION_LENGTH = 30, 50, 500
 
 
 def narrowest(*visibilities: str | None) -> Visibility:

@@ -65,6 +65,8 @@ class TweetStruct(_message.Message):
     QUOTE_DETACHED_FIELD_NUMBER: _builtins.int
     IS_QUOTE_REQUESTED_FIELD_NUMBER: _builtins.int
     IS_PRIVATE_REPOST_FIELD_NUMBER: _builtins.int
+    GROUP_ID_FIELD_NUMBER: _builtins.int
+    PINNED_IN_GROUP_AT_MS_FIELD_NUMBER: _builtins.int
     id: _builtins.str
     user_id: _builtins.str
     content: _builtins.str
@@ -89,7 +91,7 @@ class TweetStruct(_message.Message):
     muted: _builtins.bool
     """the viewer gets no notifications from the thread"""
     visibility: _builtins.str
-    """public, unlisted, followers or mentioned; empty means public"""
+    """public, unlisted, followers, mentioned or group; empty means public"""
     parent_user_id: _builtins.str
     """empty if it is not a reply, or unknown"""
     quote_of: _builtins.str
@@ -133,6 +135,10 @@ class TweetStruct(_message.Message):
     """the quoted author reads this remote post for followers"""
     is_private_repost: _builtins.bool
     """the entry is a repost for the reposter's followers"""
+    group_id: _builtins.str
+    """only with the visibility group: the group whose readers may see it"""
+    pinned_in_group_at_ms: _builtins.int
+    """0 unless a leader has pinned it in its group"""
     @_builtins.property
     def entities(self) -> Global___EntitiesStruct: ...
     @_builtins.property
@@ -185,10 +191,12 @@ class TweetStruct(_message.Message):
         quote_detached: _builtins.bool = ...,
         is_quote_requested: _builtins.bool = ...,
         is_private_repost: _builtins.bool = ...,
+        group_id: _builtins.str = ...,
+        pinned_in_group_at_ms: _builtins.int = ...,
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "parent_name", b"parent_name", "parent_url", b"parent_url", "pinned", b"pinned", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy", "reposted", b"reposted"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "id", b"id", "imported", b"imported", "is_preview_removed", b"is_preview_removed", "is_private_repost", b"is_private_repost", "is_quote_requested", b"is_quote_requested", "language", b"language", "liked", b"liked", "link_preview", b"link_preview", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "poll", b"poll", "quote_detached", b"quote_detached", "quote_of", b"quote_of", "quote_policy", b"quote_policy", "quote_user_id", b"quote_user_id", "reply_policy", b"reply_policy", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "uri", b"uri", "url", b"url", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "group_id", b"group_id", "id", b"id", "imported", b"imported", "is_preview_removed", b"is_preview_removed", "is_private_repost", b"is_private_repost", "is_quote_requested", b"is_quote_requested", "language", b"language", "liked", b"liked", "link_preview", b"link_preview", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "pinned_in_group_at_ms", b"pinned_in_group_at_ms", "poll", b"poll", "quote_detached", b"quote_detached", "quote_of", b"quote_of", "quote_policy", b"quote_policy", "quote_user_id", b"quote_user_id", "reply_policy", b"reply_policy", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "uri", b"uri", "url", b"url", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__addressed_ids: _TypeAlias = _typing.Literal["addressed_ids"]  # noqa: Y015
     _WhichOneofArgType__addressed_ids: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids"]  # noqa: Y015

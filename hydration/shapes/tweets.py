@@ -6,9 +6,10 @@ from typing import ClassVar, get_args
 from rest_framework import serializers
 
 from grpc_services.attributes import ATTRIBUTES
-from grpc_services.clients.tweets import PUBLIC, Tweet, Visibility
+from grpc_services.clients.groups import Group
+from grpc_services.clients.tweets import PUBLIC, StoredVisibility, Tweet
 from grpc_services.domain.audiences import UNRESTRICTED
-from grpc_services.domain.constants import EVERYONE
+from grpc_services.domain.constants import EVERYONE, GroupRole
 from grpc_services.domain.link_previews import as_card
 from hydration.fields import (
     COUNT,
@@ -24,6 +25,7 @@ from hydration.fields import (
     ShapeSerializer,
     example,
     list_of,
+    one_of,
     serialize_shape,
 )
 from hydration.shapes import Json
@@ -38,6 +40,7 @@ from hydration.shapes.users import (
 )
 
 _MESSAGE_HELP = "only with the visibility `mentioned`"
+_GROUP_HELP = "only with the visibility `group`"
 _SPAN = (
     Field("start", COUNT, 0, "in code points"),
     Field("end", COUNT, 6),
@@ -139,6 +142,19 @@ class PollSerializer(ShapeSerializer):  # describes `hydration.polls.serialize_p
     choices = serializers.ListField(child=serializers.IntegerField(), help_text="your vote")
 
 
+GROUP_SUMMARY = (
+    Field("id", ID, "956789012345678901"),
+    Field("slug", TEXT, "juniors", "names it in URLs, searches and apps, and never changes"),
+    Field("name", TEXT, "Juniors"),
+    Field("is_closed", FLAG, True, "only its members read it; otherwise every account does"),
+    Field("role", one_of(*get_args(GroupRole)), "member", "yours, if any", is_nullable=True),
+)
+
+
+class GroupSummarySerializer(ShapeSerializer):
+    shape = GROUP_SUMMARY
+
+
 _FOREIGN_PARENT_HELP = (
     "only in a reply to a tweet that is not on this site: its {}, or empty if unknown"
 )
@@ -153,7 +169,7 @@ FACTS = (
     Field("num_replies", COUNT, 1),
     Field("num_reposts", COUNT, 0),
     Field("created_at", TIME, "2026-11-23T07:30:00.000Z"),
-    Field("visibility", Kind(None, partial(serializers.ChoiceField, get_args(Visibility))), PUBLIC),
+    Field("visibility", one_of(*get_args(StoredVisibility)), PUBLIC),
     Field("entities", ENTITIES_KIND, example(ENTITIES)),
     Field("parent_user_id", ID, None, "the parent's author", is_nullable=True),
     Field("parent_url", TEXT_OR_EMPTY, None, _FOREIGN_PARENT_HELP.format("URL"), is_nullable=True),
@@ -230,6 +246,15 @@ TWEET = (
     Field("entry_id", ID, help_text="only in a repost: its own id", is_optional=True),
     Field("reposted_by", _AUTHOR, is_nullable=True, is_optional=True),
     Field("private_repost", FLAG, help_text="only in a repost for followers", is_optional=True),
+    Field("group_id", ID, help_text=_GROUP_HELP, is_optional=True),
+    Field("pinned_in_group", FLAG, help_text=_GROUP_HELP, is_optional=True),
+    Field(
+        "group",
+        Kind(None, GroupSummarySerializer),
+        help_text=f"{_GROUP_HELP}; may be null after a write while accounts is down",
+        is_nullable=True,
+        is_optional=True,
+    ),
     Field("recipient_ids", TEXTS, help_text=_MESSAGE_HELP, is_optional=True),
     Field(
         "recipients",
@@ -258,6 +283,15 @@ def serialize_facts(tweet: Tweet) -> Json:
     if tweet.media and tweet.visibility in UNRESTRICTED:
         facts["media"] = [attachment.serialize(is_public=True) for attachment in tweet.media]
     return facts
+
+
+def serialize_group_facts(tweet: Tweet) -> Json:
+    """Returns the fields of a group post that are the same for every viewer."""
+    return {"group_id": str(tweet.group_id), "pinned_in_group": bool(tweet.pinned_in_group_at)}
+
+
+def serialize_group(group: Group | None) -> Json | None:
+    return None if group is None else serialize_shape(GROUP_SUMMARY, group)
 
 
 def serialize_recipients(message: Tweet) -> Json:

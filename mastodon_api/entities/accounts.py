@@ -22,6 +22,7 @@ VISIBILITIES: dict[str, Visibility] = {
     "mentioned": "direct",
 }
 OUR_VISIBILITIES: dict[str, str] = {theirs: ours for ours, theirs in VISIBILITIES.items()}
+VISIBILITIES["group"] = "private"  # see `mastodon_api.groups`
 
 
 class Field(TypedDict):

@@ -10,11 +10,12 @@ from common.fediverse.ids import tweet_uri
 from common.ids import created_at
 from common.text import html
 from common.times import format_time
-from grpc_services.domain.constants import EVERYONE, MENTIONED, PUBLIC, UNLISTED
+from grpc_services.domain.constants import EVERYONE, GROUP, MENTIONED, PUBLIC, UNLISTED
 from mastodon_api.entities.accounts import VISIBILITIES, Account, EmptyList, Visibility
 from mastodon_api.entities.cards import PreviewCard, serialize_card
 from mastodon_api.entities.filters import Filter, FilterResult, serialize_filter_results
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
+from mastodon_api.groups import slug_of
 from mastodon_api.ids import status_id
 from mastodon_api.names import QUOTE_POLICIES
 from operations.json_types import Author, Tweet, TweetContent, warning_of
@@ -185,8 +186,16 @@ def is_sensitive(tweet: TweetContent) -> bool:
 def render_text(version: TweetContent, tweet: Tweet, site: str) -> str:
     """Renders the text of a version of the tweet.
 
-    A quote begins with a link to the quoted tweet, unless its text has one. Apps that show quotes
-    hide that line by its class.
+    A group post begins with its `!slug`, which needs no escaping.
+    """
+    content = _render_with_quote(version, tweet, site)
+    return f"<p>!{slug}</p>{content}" if (slug := slug_of(tweet)) else content
+
+
+def _render_with_quote(version: TweetContent, tweet: Tweet, site: str) -> str:
+    """Begins a quote with a link to the quoted tweet, unless its text has one.
+
+    Apps that show quotes hide that line by its class.
     """
     text = version["content"]
     content = html.render_content(text, version["entities"], site)
@@ -283,7 +292,7 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
         status["reblogged"] = tweet.get("reposted", False)
         status["muted"] = tweet.get("muted", False)
         status["bookmarked"] = tweet.get("bookmarked", False)
-    if is_own and visibility != MENTIONED:
+    if is_own and visibility not in (MENTIONED, GROUP):
         status["pinned"] = tweet.get("pinned", False)
     return status
 
@@ -315,7 +324,7 @@ def _serialize_approval(tweet: Tweet, context: StatusContext) -> QuoteApproval:
         else "nobody"
     )
     automatic = [] if policy == "nobody" else [QUOTE_POLICIES[policy]]
-    if context.viewer_id is None or tweet["visibility"] == MENTIONED:
+    if context.viewer_id is None or tweet["visibility"] in (MENTIONED, GROUP):
         may_quote = False
     elif tweet["user_id"] == context.viewer_id:
         may_quote = True

@@ -1,19 +1,22 @@
-"""Lists of people."""
+"""Lists of people. The user's groups appear as further lists, which apps cannot change."""
 
-from typing import Literal, TypedDict
+from collections.abc import Callable
+from typing import Any, Literal, TypedDict
 
 from accounts import operations as accounts
-from common.errors import NotFound
+from common.errors import Invalid, NotFound
 from common.http.pagination import MAX_LIMIT
 from grpc_services.domain.constants import MAX_LISTS
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account
+from mastodon_api.groups import find_group
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import read_accounts
 from mastodon_api.presentation import serialize_accounts
 from mastodon_api.streams import list_all_members
 from mastodon_api.views.people import look_up_profiles
+from operations.json_types import GroupSummary
 
 
 class PeopleList(TypedDict):
@@ -25,7 +28,8 @@ class PeopleList(TypedDict):
 
 @endpoint("GET /api/v1/lists", scope="read:lists")
 def list_lists(call: Call) -> list[PeopleList]:
-    return list(map(_serialize_list, accounts.list_lists(limit=MAX_LISTS)["lists"]))
+    lists, groups = accounts.list_lists(limit=MAX_LISTS)["lists"], accounts.list_own_groups()
+    return [*map(_serialize_list, lists), *map(_serialize_group, groups["groups"])]
 
 
 @endpoint("GET /api/v1/accounts/<id:id>/lists", scope="read:lists")
@@ -43,25 +47,35 @@ def create(call: Call) -> PeopleList:
 
 @endpoint("GET /api/v1/lists/<id:id>", scope="read:lists")
 def get(call: Call, id: str) -> PeopleList:
+    if group := find_group(id):
+        return _serialize_group(group)
     return _serialize_list(accounts.get_list(id)["list"])
 
 
 @endpoint("PUT /api/v1/lists/<id:id>", scope="write:lists")
 def update(call: Call, id: str) -> PeopleList:
+    _refuse_group(id)
     title, exclusive = call.params.text("title"), call.params.flag("exclusive")
     return _serialize_list(accounts.rename_list(id, title, exclusive)["list"])
 
 
 @endpoint("DELETE /api/v1/lists/<id:id>", scope="write:lists")
 def delete(call: Call, id: str) -> None:
+    _refuse_group(id)
     accounts.delete_list(id)
 
 
 @endpoint("GET /api/v1/lists/<id:id>/accounts", scope="read:lists")
 def list_members(call: Call, id: str) -> list[Account]:
+    read: Callable[..., Any]
+    read, name = (
+        (accounts.list_group_members, "group_id")
+        if find_group(id)
+        else (accounts.list_members, "list_id")
+    )
     if call.params.number("limit") != 0:
-        return read_accounts(call, accounts.list_members, list_id=id)
-    return serialize_accounts(list_all_members(id), call.site)
+        return read_accounts(call, read, **{name: id})
+    return serialize_accounts(list_all_members(read, id), call.site)
 
 
 @endpoint("POST /api/v1/lists/<id:id>/accounts", scope="write:lists")
@@ -70,6 +84,7 @@ def add_members(call: Call, id: str) -> None:
 
     As on Mastodon, the viewer must follow them. If any of them is not followed, none is added.
     """
+    _refuse_group(id)
     accounts.get_list(id)
     users = look_up_profiles(call, "account_ids")
     allowed = {call.viewer_id, *(user["id"] for user in users if user["relation"]["following"])}
@@ -81,11 +96,23 @@ def add_members(call: Call, id: str) -> None:
 
 @endpoint("DELETE /api/v1/lists/<id:id>/accounts", scope="write:lists")
 def remove_members(call: Call, id: str) -> None:
+    _refuse_group(id)
     member_ids = ",".join(map(require_account_id, call.params.ids("account_ids"))) or "1"
     for user in accounts.list_members(id, member_ids, limit=MAX_LIMIT, with_suspended=True)[
         "users"
     ]:
         accounts.remove_member(id, user["id"])
+
+
+def _refuse_group(id: str) -> None:
+    if find_group(id):
+        raise Invalid("this list is a group, which you can change only on the site")
+
+
+def _serialize_group(group: GroupSummary) -> PeopleList:
+    """The title has the word with which a status goes to the group."""
+    title = f"{group['name']} (!{group['slug']})"
+    return _serialize_list({"id": group["id"], "name": title, "exclusive": False})
 
 
 def _serialize_list(people_list: Json) -> PeopleList:

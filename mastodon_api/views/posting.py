@@ -9,11 +9,20 @@ from accounts import operations as accounts
 from common.errors import Forbidden, Invalid, no_such
 from common.fediverse.handles import drop_own_host, find_mentioned_names
 from common.text.mentions import find_at_words
-from grpc_services.domain.constants import FOLLOWERS, MAX_RECIPIENTS, MENTIONED, PUBLIC, narrowest
+from grpc_services.domain.constants import (
+    FOLLOWERS,
+    GROUP,
+    MAX_RECIPIENTS,
+    MENTIONED,
+    PUBLIC,
+    UNLISTED,
+    narrowest,
+)
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, InvalidWithDetails, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status
+from mastodon_api.groups import source_of, split_group, strip_from_edit
 from mastodon_api.names import OUR_QUOTE_POLICIES, fetch_mentioned, find_unknown, find_user_ids
 from mastodon_api.params import Params, without_none
 from mastodon_api.presentation import get_accounts, get_tweet, serialize_tweet
@@ -32,9 +41,7 @@ def post(call: Call) -> Status | ScheduledStatus:
     params, defaults = call.params, accounts.get_preferences()
     parent_id = params.status_id("in_reply_to_id")
     parent = None if parent_id is None else get_tweet(parent_id)
-    default_visibility = narrowest(defaults["visibility"], parent["visibility"] if parent else "")
     chosen_visibility = params.option("visibility", OUR_VISIBILITIES)
-    visibility = chosen_visibility or default_visibility
 
     attachments = without_none(
         media_ids=params.ids("media_ids") or None, quote_of=params.status_id("quoted_status_id")
@@ -43,6 +50,19 @@ def post(call: Call) -> Status | ScheduledStatus:
     fields |= _read_texts(call, needs_text=not attachments) | without_none(
         poll=_read_poll(params.nested("poll"))
     )
+    group_id, fields["content"] = split_group(fields["content"])
+    if chosen_visibility == MENTIONED:
+        if group_id:
+            raise Invalid.of_field("visibility", "cannot be direct in a status for a group")
+        if parent and "group_id" in parent:  # a thread lies wholly in one group
+            parent_id = parent = None
+    group_id = group_id or (parent.get("group_id") if parent else None)
+    if group_id:
+        visibility = GROUP
+    else:
+        parent_visibility = parent["visibility"] if parent else ""
+        visibility = chosen_visibility or narrowest(defaults["visibility"], parent_visibility)
+
     is_sensitive = params.flag("sensitive")
     is_sensitive = defaults["sensitive"] if is_sensitive is None else is_sensitive
     fields["sensitive"] = is_sensitive and "media_ids" in fields
@@ -54,19 +74,18 @@ def post(call: Call) -> Status | ScheduledStatus:
     _check_allowed_mentions(call, fields["content"], visibility)
 
     key = without_none(idempotency_key=call.idempotency_key)
+    audience: Json = {"group_id": group_id} if group_id else {"visibility": visibility}
     if params.text("scheduled_at"):
         # A default visibility is stored only as an upper bound, because the account may be locked
         # before the status is posted.
-        ceiling = None if chosen_visibility or default_visibility == PUBLIC else default_visibility
-        audience = without_none(visibility=chosen_visibility, widest_visibility=ceiling)
+        if not (group_id or chosen_visibility):
+            audience = {} if visibility == PUBLIC else {"widest_visibility": visibility}
         response = tweets.schedule(
             parts=[fields], reply_to=parent_id, scheduled_at=read_time(params), **audience, **key
         )
-        return serialize_scheduled(response["draft"], call.site)
+        return serialize_scheduled([response["draft"]], call.site)[0]
     write = tweets.post if parent_id is None else partial(tweets.reply, parent_id)
-    return serialize_tweet(
-        call, write(**fields, **key, **without_none(visibility=visibility))["tweet"]
-    )
+    return serialize_tweet(call, write(**fields, **key, **audience)["tweet"])
 
 
 @endpoint("PUT /api/v1/statuses/<status:id>", scope="write:statuses")
@@ -86,6 +105,8 @@ def edit(call: Call, id: str) -> Status:
     keeps_text = tweet["content"] and is_partial
     needs_text = not (keeps_text or media_ids or tweet["quote_of"])
     changes = {"content_warning": "", **_read_texts(call, needs_text=needs_text)}
+    if "content" in changes:
+        changes["content"] = strip_from_edit(changes["content"], tweet)
     changes |= _read_sensitive_change(
         params, tweet, changes["content_warning"], has_media=bool(media_ids)
     )
@@ -240,7 +261,7 @@ def _read_new_poll(params: Params, tweet: Tweet) -> Json | None:
 def _read_quote_policy(params: Params, visibility: str = PUBLIC) -> str | None:
     """Ignores an unknown value for a restricted status, which other users cannot quote anyway."""
     name = params.text("quote_approval_policy")
-    if name and name not in OUR_QUOTE_POLICIES and visibility not in (FOLLOWERS, MENTIONED):
+    if name and name not in OUR_QUOTE_POLICIES and visibility in (PUBLIC, UNLISTED):
         problem = f"must be one of {', '.join(OUR_QUOTE_POLICIES)}"
         raise Invalid.of_field("quote_approval_policy", problem)
     return OUR_QUOTE_POLICIES.get(name or "")
@@ -327,7 +348,7 @@ def _find_names(text: str) -> set[str]:
 
 def _text_for_redraft(tweet: Tweet) -> str:
     """Returns the text. A direct message's text is changed to mention exactly its recipients."""
-    text: str = tweet["content"]
+    text = source_of(tweet)
     recipients = [user["username"] for user in tweet.get("recipients", ())]
     if tweet["visibility"] != MENTIONED or _find_names(text) == {
         name.lower() for name in recipients

@@ -8,14 +8,16 @@ out.
 from datetime import UTC, datetime
 from typing import TypedDict
 
+from accounts import operations as accounts
 from common.errors import Invalid, no_such
 from common.times import format_time
-from grpc_services.domain.constants import narrowest
+from grpc_services.domain.constants import GROUP, narrowest
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import VISIBILITIES, Visibility
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
 from mastodon_api.entities.statuses import is_sensitive
+from mastodon_api.groups import add_word
 from mastodon_api.ids import status_id
 from mastodon_api.names import QUOTE_POLICIES
 from mastodon_api.paging import STATUS_PAGE_SIZES, read_older_page
@@ -61,20 +63,19 @@ def list_scheduled(call: Call) -> list[ScheduledStatus]:
     drafts = read_older_page(call, tweets.list_scheduled, STATUS_PAGE_SIZES, simple=True)[
         "scheduled"
     ]
-    return [serialize_scheduled(draft, call.site) for draft in drafts]
+    return serialize_scheduled(drafts, call.site)
 
 
 @endpoint("GET /api/v1/scheduled_statuses/<id:id>", scope="read:statuses")
 def get(call: Call, id: str) -> ScheduledStatus:
-    return serialize_scheduled(_get_draft(id), call.site)
+    return serialize_scheduled([_get_draft(id)], call.site)[0]
 
 
 @endpoint("PUT /api/v1/scheduled_statuses/<id:id>", scope="write:statuses")
 def reschedule(call: Call, id: str) -> ScheduledStatus:
     _get_draft(id)
-    return serialize_scheduled(
-        tweets.change_draft(id, scheduled_at=read_time(call.params))["draft"], call.site
-    )
+    draft = tweets.change_draft(id, scheduled_at=read_time(call.params))["draft"]
+    return serialize_scheduled([draft], call.site)[0]
 
 
 @endpoint("DELETE /api/v1/scheduled_statuses/<id:id>", scope="write:statuses")
@@ -91,8 +92,18 @@ def read_time(params: Params) -> str:
         raise Invalid("Record invalid") from None  # Mastodon's words, which clients compare
 
 
-def serialize_scheduled(draft: Json, site: str) -> ScheduledStatus:
+def serialize_scheduled(drafts: list[Json], site: str) -> list[ScheduledStatus]:
+    groups = accounts.list_groups()["groups"] if any(draft["group_id"] for draft in drafts) else ()
+    slugs = {group["id"]: group["slug"] for group in groups}
+    return [_serialize(draft, slugs, site) for draft in drafts]
+
+
+def _serialize(draft: Json, slugs: dict[str, str], site: str) -> ScheduledStatus:
     [post] = draft["parts"]
+    text = post.get("content", "")
+    visibility: str = narrowest(draft["visibility"], draft["widest_visibility"])
+    if group_id := draft["group_id"]:  # the id stands in for the slug of a deleted group
+        text, visibility = add_word(text, slugs.get(group_id) or group_id), GROUP
     warning_fields = {
         "sensitive": False,
         "content_warning": "",
@@ -102,8 +113,8 @@ def serialize_scheduled(draft: Json, site: str) -> ScheduledStatus:
         "id": draft["id"],
         "scheduled_at": draft["scheduled_at"],
         "params": {
-            "text": post.get("content", ""),
-            "visibility": VISIBILITIES[narrowest(draft["visibility"], draft["widest_visibility"])],
+            "text": text,
+            "visibility": VISIBILITIES[visibility],
             "sensitive": is_sensitive(warning_fields),
             "spoiler_text": warning_of(warning_fields),
             "language": post.get("language") or None,

@@ -10,6 +10,7 @@ from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, EmptyList
 from mastodon_api.entities.media import MediaAttachment, serialize_attachment
 from mastodon_api.entities.statuses import Status, is_sensitive, render_text
+from mastodon_api.groups import source_of
 from mastodon_api.ids import status_id
 from mastodon_api.paging import read_accounts
 from mastodon_api.presentation import get_tweet, serialize_tweet, serialize_tweets
@@ -60,7 +61,7 @@ def get_source(call: Call, id: str) -> StatusSource:
     tweet = get_tweet(id)
     return {
         "id": status_id(tweet["id"]),
-        "text": tweet["content"],
+        "text": source_of(tweet),
         "spoiler_text": warning_of(tweet),
     }
 

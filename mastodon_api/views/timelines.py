@@ -9,6 +9,7 @@ from feed import operations as feed
 from grpc_services.domain.constants import MENTIONED
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.statuses import Status
+from mastodon_api.groups import find_group
 from mastodon_api.names import require_account_id
 from mastodon_api.paging import read_statuses
 from mastodon_api.presentation import serialize_tweets
@@ -22,7 +23,12 @@ def home(call: Call) -> list[Status]:
 
 @endpoint("GET /api/v1/timelines/list/<id:id>", scope="read:lists")
 def list_timeline(call: Call, id: str) -> list[Status]:
-    return read_statuses(call, feed.read_for_app, list_id=id)
+    try:
+        return read_statuses(call, feed.read_for_app, list_id=id)
+    except NotFound:
+        if not find_group(id):
+            raise
+    return read_statuses(call, feed.read_for_app, group_id=id)
 
 
 @endpoint("GET /api/v1/timelines/public", scope="read:statuses")

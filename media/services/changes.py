@@ -11,6 +11,7 @@ from django.utils import timezone
 from common.database.transactions import atomic
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.contacts import has_block
+from grpc_services.domain.group_writers import check_may_write
 from media import permissions, selectors
 from media.models import Media, State
 from messaging.events import MediaChanged
@@ -30,6 +31,8 @@ def update_alt_and_focus(
             if tweet.chat_id:
                 is_under_block = has_block(user_id, tweet.recipient_ids)
                 permissions.edit_alt_text_in_direct_message.check(is_under_block=is_under_block)
+            elif tweet.group_id:
+                check_may_write(tweet.group_id, user_id=user_id)
     values: dict[str, Any] = {} if alt is None else {"alt": alt}
     if focus is not None:
         values |= {"focus_x": focus["x"], "focus_y": focus["y"]}

@@ -189,3 +189,26 @@ class BellSliced(Event):
     after_id: int | None  # followers up to this id are done
     is_recheck: bool = False  # the tweet has changed, so only stored notifications are refreshed
     at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class GroupBellDeferred(Event):
+    """Tells the notifications service to notify a group's members of its new post."""
+
+    routing_key = "notifications.group_bell_deferred"
+    tweet_id: int
+    author_id: int
+    group_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class GroupReadersSliced(Event):
+    """Tells the notifications service to refresh more notifications about a group's posts."""
+
+    routing_key = "notifications.group_readers_sliced"
+    group_id: int
+    user_ids: tuple[int, ...]  # the recipients; empty for everybody who is no member
+    before_id: int | None = None  # posts with this id or greater are done
+    after_id: int | None = None  # among the next posts, notifications up to this id are done
+    at: datetime

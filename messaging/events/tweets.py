@@ -26,6 +26,7 @@ class TweetCreated(Event):
     other_texts: tuple[str, ...] = ()
     is_remote: bool = False  # it comes from another server, and `created_at` is its arrival
     has_missing_parent: bool = False  # it replies to a post that it could not join
+    group_id: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -103,6 +104,7 @@ class TweetDeleted(Event):
     media_ids: tuple[int, ...] | None = None
     discarded_media_ids: tuple[int, ...] = ()  # uploads that the author will not post again
     is_remote: bool = False  # it came from another server
+    group_id: int | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -263,6 +265,15 @@ class PolicyChanged(Event):
     """The author has changed who may reply to the tweet, or who may quote it."""
 
     routing_key = "tweet.policy_changed"
+    tweet_id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class GroupPinChanged(Event):
+    """A leader has pinned the tweet in its group, or has unpinned it."""
+
+    routing_key = "tweet.group_pin_changed"
     tweet_id: int
     at: datetime
 

@@ -268,3 +268,22 @@ class FollowChanged(Event):
     follower_id: int
     following_id: int
     at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class GroupMembersChanged(Event):
+    """These users have joined or left the group."""
+
+    routing_key = "group.members_changed"
+    group_id: int
+    user_ids: tuple[int, ...]
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
+class GroupClosed(Event):
+    """Only its members read the group from now on."""
+
+    routing_key = "group.closed"
+    group_id: int
+    at: datetime

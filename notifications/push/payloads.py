@@ -34,6 +34,7 @@ _TITLES = {
     "report": gettext_noop("Moderators have handled your report"),
 }
 _GROUP_MESSAGE_TITLE = gettext_noop("%(name)s wrote to your group")
+_GROUP_POST_TITLE = gettext_noop("%(name)s posted in %(group)s")
 _ATTACHMENTS = {
     "image": gettext_noop("An image"),
     "video": gettext_noop("A video"),
@@ -102,16 +103,19 @@ def _describe(notification: Json, subscription: Subscription) -> Json:
         body = f"{body[: MAX_PUSH_BODY_LENGTH - 1]}…"
     return {
         "icon": site_of(subscription) + (actor["avatar_url"] or f"/avatars/{actor['id']}.png"),
-        "title": _find_title(notification) % {"name": name},
+        "title": _format_title(notification, name),
         "body": body,
     }
 
 
-def _find_title(notification: Json) -> str:
+def _format_title(notification: Json, name: str) -> str:
     kind = kind_of(notification)
+    if kind == "post" and (group := notification["tweet"].get("group")):
+        return _(_GROUP_POST_TITLE) % {"name": name, "group": group["name"]}
     if kind == "message" and len(notification["tweet"]["recipient_ids"]) > 1:
-        return _(_GROUP_MESSAGE_TITLE)
-    return str(DECISION_TITLES.get(notification.get("decision", "")) or _(_TITLES[kind]))
+        return _(_GROUP_MESSAGE_TITLE) % {"name": name}
+    title = DECISION_TITLES.get(notification.get("decision", "")) or _(_TITLES[kind])
+    return str(title) % {"name": name}
 
 
 def _preview(tweet: Json) -> str:

@@ -8,6 +8,7 @@ from notifications.services.bells import (
     should_ring,
 )
 from notifications.services.chats import file_in_chats, mark_chat_read
+from notifications.services.groups import queue_group_bells, refresh_group_readers, ring_group_bell
 from notifications.services.pruning import prune_notifications, prune_read_chats
 from notifications.services.push_keys import get_public_key
 from notifications.services.recipients import (

@@ -1,16 +1,16 @@
 """Chooses the index of a tweet. Direct messages are never indexed.
 
-Public tweets are in `index()`. Unlisted and followers-only tweets are in `index().restricted`, so
-they change neither the totals nor the scores of other searches. Their documents are never hidden,
-because each search checks who may read them.
+Public tweets are in `index()`. Unlisted, followers-only and group tweets are in
+`index().restricted`, so they change neither the totals nor the scores of other searches. Their
+documents are never hidden, because each search checks who may read them.
 """
 
 from collections.abc import Collection, Iterator
 
-from grpc_services.clients.tweets import FOLLOWERS, UNLISTED
+from grpc_services.clients.tweets import FOLLOWERS, GROUP, UNLISTED
 from search.index import Document, Index, index
 
-RESTRICTED_VISIBILITIES = (UNLISTED, FOLLOWERS)
+RESTRICTED_VISIBILITIES = (UNLISTED, FOLLOWERS, GROUP)
 
 
 def list_indexes() -> list[tuple[Index, bool]]:

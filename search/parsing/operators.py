@@ -24,6 +24,7 @@ _OPERATOR_PATTERN = re.compile(
     r"|(?:has|filter):(?P<has>media|image|video|audio|link|embed|poll|quote)s?"
     r"|is:(?P<is>reply|sensitive)"
     r"|lang(?:uage)?:(?P<lang>[a-z]{2,3})"
+    r"|group:!?(?P<group>[a-z0-9-]+)"
     r"|in:(?P<in>bookmarks|home)",
     re.IGNORECASE | re.ASCII,
 )

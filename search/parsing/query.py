@@ -70,8 +70,8 @@ class Query:
     since_ms: int | None = None  # included
     until_ms: int | None = None  # excluded
     newest: bool = False  # ordered by time alone; required for a query without words
-    # Unlisted and followers-only tweets can match only if they pass this filter. If it is None,
-    # they never match.
+    # Tweets that are not public can match only if they pass this filter. If it is None, they never
+    # match.
     restricted: Filter | None = None
 
     @property

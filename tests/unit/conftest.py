@@ -6,6 +6,7 @@ import pytest
 from django.test import override_settings
 
 from tests.support.channels import CLOSED_PORT, network, reset_channels
+from tests.support.features.groups import juniors, leader, member  # noqa: F401 fixtures
 
 
 @pytest.fixture(autouse=True)

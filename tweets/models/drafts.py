@@ -23,6 +23,8 @@ class Draft(models.Model):
     # The widest visibility that the draft may be posted with, if the author did not choose a
     # visibility: see `tweets.services.drafts.audience`
     widest = models.CharField(max_length=9, default="", db_default="")
+    # The group that it will be posted to, also for a reply. It leaves `visibility` empty.
+    group_id = models.BigIntegerField(null=True)
     # the recipients of a direct message, in the order given
     recipient_ids = models.JSONField(null=True)
     scheduled_at = models.DateTimeField(null=True)

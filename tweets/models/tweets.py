@@ -7,11 +7,13 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from grpc_services.domain.constants import EVERYONE, FOLLOWERS, MENTIONED, PUBLIC
+from grpc_services.domain.constants import EVERYONE, FOLLOWERS, GROUP, MENTIONED, PUBLIC
 from grpc_services.domain.recipients import load as load_recipients
 
 _POSTED = Q(imported=False)
 LOCAL_REPLY = Q(root_id__isnull=False, url="")
+IN_GROUP = Q(group_id__isnull=False)
+GROUP_PIN = Q(pinned_in_group_at__isnull=False)
 
 # The condition of each profile tab and its partial index: see `tweets.selectors.profiles`.
 TABS = {
@@ -56,8 +58,11 @@ class Tweet(models.Model):
     user_id = models.BigIntegerField(gettext_lazy("User id"))
     # empty in a repost, and in some tweets with attachments
     content = models.TextField(gettext_lazy("Content"), blank=True)
-    # who may see the tweet: see `grpc_services.clients.tweets.Visibility`
+    # who may see the tweet: see `grpc_services.domain.audiences`
     visibility = models.CharField(max_length=9, default=PUBLIC, db_default=PUBLIC)
+    # the group's id in the accounts service; a thread lies wholly in one group, or in none
+    group_id = models.BigIntegerField(null=True, blank=True)
+    pinned_in_group_at = models.DateTimeField(null=True, blank=True)
     # the accounts that the content mentions, as JSON: see `tweets.text.entities`
     mentions = models.TextField(blank=True, default="", db_default="")
     # the explicit recipients of a direct message, as JSON: see `grpc_services.domain.recipients`
@@ -153,6 +158,11 @@ class Tweet(models.Model):
                 condition=Q(recipients__isnull=True) | Q(mentions=""),
                 name="tweets_tweet_addressed_has_no_mentions",
             ),
+            models.CheckConstraint(
+                condition=Q(visibility=GROUP, group_id__isnull=False)
+                | (~Q(visibility=GROUP) & Q(group_id__isnull=True)),
+                name="tweets_tweet_group_is_named",
+            ),
         ]
         indexes: ClassVar = [
             models.Index(fields=["user_id", "-id"], name="tweets_tweet_by_author"),
@@ -208,6 +218,8 @@ class Tweet(models.Model):
             models.Index(
                 fields=["user_id", "-id"], condition=MAY_BE_SELF_MESSAGE, name="tweets_tweet_notes"
             ),
+            models.Index(fields=["group_id", "-id"], condition=IN_GROUP, name="tweets_tweet_group"),
+            models.Index(fields=["group_id"], condition=GROUP_PIN, name="tweets_tweet_group_pins"),
         ]
 
     def __str__(self) -> str:

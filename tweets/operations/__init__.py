@@ -56,6 +56,7 @@ from tweets.operations.marks import (
     like,
     mute_thread,
     pin,
+    pin_in_group,
     remove_bookmark,
     remove_link_preview,
     repost,
@@ -63,6 +64,7 @@ from tweets.operations.marks import (
     unlike,
     unmute_thread,
     unpin,
+    unpin_in_group,
 )
 from tweets.operations.polls import find_remote_votes, list_voters, vote, withdraw_vote
 from tweets.operations.tweets import (

@@ -48,6 +48,7 @@ _DRAFT_EXAMPLE: Json = {
     "visibility": None,
     "widest_visibility": "public",
     "recipient_ids": None,
+    "group_id": None,
     "media": [],
     "scheduled_at": None,
     "failure": None,
@@ -61,6 +62,7 @@ class DraftArguments(TypedDict, total=False):
     visibility: str | None
     widest_visibility: str | None
     recipient_ids: list[str] | None
+    group_id: str | None
     scheduled_at: str | None
 
 
@@ -82,6 +84,7 @@ def post_thread(
     visibility: str | None = None,
     idempotency_key: str | None = None,
     recipient_ids: list[str] | None = None,
+    group_id: str | None = None,
 ) -> bytes:
     """Post a thread: all parts, or none.
 
@@ -96,6 +99,7 @@ def post_thread(
         reply_to=parse_id(reply_to or ""),
         visibility=visibility or "",
         recipient_ids=list(map(int, recipient_ids or ())),
+        group_id=parse_id(group_id or ""),
         idempotency_key=idempotency_key,
     )
     return serialize_posted_thread(ids, viewer_id=caller.viewer_id)
@@ -196,7 +200,11 @@ def get_draft(caller: SignedIn, draft_id: str) -> Json:
     response_example={"draft": _DRAFT_EXAMPLE | _TIME_EXAMPLE},
 )
 def change_draft(caller: SignedIn, draft_id: str, **arguments: Unpack[DraftArguments]) -> Json:
-    """Change one's draft, or set, move or cancel its time."""
+    """Change one's draft, or set, move or cancel its time.
+
+    A draft stays in its group until you name a `visibility` other than `usual`, `recipient_ids`, or
+    another `group_id`, which may be empty.
+    """
     id = require_id(draft_id, "draft")
     return _draft_response(
         saving.change_draft(
@@ -256,6 +264,8 @@ def _parse_fields(caller: SignedIn, arguments: DraftArguments) -> saving.DraftFi
         fields["widest"] = widest
     if (recipient_ids := arguments.get("recipient_ids")) is not None:
         fields["recipient_ids"] = list(map(int, recipient_ids))
+    if (group_id := arguments.get("group_id")) is not None:
+        fields["group_id"] = parse_id(group_id)
     if (time := arguments.get("scheduled_at")) is not None:
         fields["scheduled_at"] = parse_time(time) if time else None
     return fields
@@ -279,6 +289,7 @@ def _serialize_drafts(rows: Sequence[Draft]) -> list[Json]:
             else draft.visibility or None,
             "widest_visibility": draft.widest_visibility,
             "recipient_ids": draft.recipient_ids and list(map(str, draft.recipient_ids)),
+            "group_id": str(draft.group_id) if draft.group_id else None,
             "media": [
                 attachment.serialize()
                 for id in draft.media_ids

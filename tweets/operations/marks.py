@@ -137,6 +137,36 @@ def unpin(caller: SignedIn, tweet_id: str) -> bytes:
     return _write_and_respond(services.unpin, "tweet unpinned", caller, tweet_id)
 
 
+@_sets_mark(
+    "POST /groups/{group_id}/pins/{tweet_id}",
+    examples.tweet_response("tweet pinned"),
+    tag="groups",
+    errors=[403, 422],
+)
+def pin_in_group(caller: SignedIn, group_id: str, tweet_id: str) -> bytes:
+    """Pin a tweet in its group.
+
+    Only the group's leaders may. A group has up to five pins. If it has five, a pin that you cannot
+    see makes room.
+    """
+    id = require_id(group_id, "group")
+    return _write_and_respond(services.pin_in_group, "tweet pinned", caller, tweet_id, group_id=id)
+
+
+@_sets_mark(
+    "DELETE /groups/{group_id}/pins/{tweet_id}",
+    examples.tweet_response("tweet unpinned"),
+    tag="groups",
+    errors=[403],
+)
+def unpin_in_group(caller: SignedIn, group_id: str, tweet_id: str) -> bytes:
+    """Unpin a tweet in its group."""
+    id = require_id(group_id, "group")
+    return _write_and_respond(
+        services.unpin_in_group, "tweet unpinned", caller, tweet_id, group_id=id
+    )
+
+
 @_sets_mark("POST /tweet/{tweet_id}/mute", examples.tweet_response("thread muted", muted=True))
 def mute_thread(caller: SignedIn, tweet_id: str) -> bytes:
     """Mute a thread.

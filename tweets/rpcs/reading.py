@@ -6,7 +6,15 @@ from typing import get_args
 from django.db.models import Q
 
 from common.http.pagination import Page
-from grpc_services.clients import drafts, links, participants, public_entries, tweets, versions
+from grpc_services.clients import (
+    drafts,
+    groups,
+    links,
+    participants,
+    public_entries,
+    tweets,
+    versions,
+)
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import (
     MAX_BOOKMARKED_IDS,
@@ -23,6 +31,7 @@ from grpc_services.requests import check_no_nul, check_option, check_size
 from messaging.pairing.databases import get_site
 from tweets import selectors
 from tweets.selectors import drafts as draft_selectors
+from tweets.selectors import groups as group_selectors
 from tweets.selectors.listings import public_with_replies
 from tweets.selectors.polls import find_voters_of_any_round
 from tweets.selectors.versions import (
@@ -35,6 +44,10 @@ from tweets.text.links import get_links
 
 drafts.find_drafted_media.implement(draft_selectors.find_drafted_media)
 drafts.find_failed.implement(draft_selectors.find_failed)
+groups.find_group_ids.implement(group_selectors.find_group_ids)
+groups.find_unread.implement(group_selectors.find_unread)
+groups.list_pinned_ids.implement(group_selectors.list_pinned_ids)
+groups.list_post_ids.implement(group_selectors.list_post_ids)
 links.get_links.implement(get_links)
 tweets.find_marks.implement(selectors.find_marks)
 tweets.find_root_ids.implement(selectors.find_root_ids)

@@ -17,6 +17,7 @@ from grpc_services.clients import accounts
 from grpc_services.clients.accounts import Relation
 from grpc_services.clients.tweets import MENTIONED, Tweet
 from grpc_services.domain.constants import EVERYONE
+from grpc_services.domain.group_writers import check_may_write
 from hydration.read import load_if_available
 from hydration.shapes import Json
 from hydration.visibility import NO_RELATION, People
@@ -27,7 +28,13 @@ _NUM_RECENT_TWEETS = 20
 
 
 def check_reply(parent: Tweet, *, user_id: int, visibility: str) -> None:
-    """Raises `Forbidden` if the thread refuses the user's reply. Direct messages always pass."""
+    """Raises `Forbidden` if the thread refuses the user's reply.
+
+    A group takes replies from its members. Elsewhere, direct messages always pass.
+    """
+    if parent.group_id:
+        check_may_write(parent.group_id, user_id=user_id)
+        return
     if visibility == MENTIONED:
         return
     root = selectors.find_tweet(parent.root_id) if parent.root_id else parent

@@ -11,6 +11,7 @@ from common.database.queries import fetch
 from common.ids import EPOCH, first_id_at
 from grpc_services.clients.tweets import MENTIONED
 from tweets.models import AutoDeletion, Bookmark, OpenPoll, Pin, Tweet
+from tweets.models.tweets import GROUP_PIN
 
 MAX_PREVIEW_ROWS = 50_000
 # The home page runs this query.
@@ -41,6 +42,7 @@ def filter_deletable(entries: QuerySet[Tweet], rule: AutoDeletion) -> QuerySet[T
     own_mark = {"user_id": rule.user_id, "tweet_id": OuterRef("id")}
     exceptions = (
         (True, ~Q(poll="") & Exists(OpenPoll.objects.filter(tweet_id=OuterRef("id")))),
+        (True, GROUP_PIN),
         (rule.keep_pinned, Exists(Pin.objects.filter(**own_mark))),
         (rule.keep_bookmarked, Exists(Bookmark.objects.filter(**own_mark))),
         (rule.keep_messages, Q(visibility=MENTIONED)),

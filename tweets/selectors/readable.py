@@ -11,6 +11,7 @@ from common.errors import no_such
 from grpc_services.clients.contacts import get_contacts
 from grpc_services.clients.tweets import Tweet
 from hydration.assembly import HydratedTweet
+from hydration.groups import load_groups
 from hydration.messages import is_message
 from hydration.read import hydrate_tweets, load_people
 from hydration.visibility import audience_of
@@ -27,6 +28,7 @@ def get_readable(entry_ids: Collection[int], *, viewer_id: int | None) -> list[T
     tweets = get_tweets(entry_ids, viewer_id=viewer_id)
     user_ids = {id for tweet in tweets for id in (tweet.user_id, tweet.reposted_by_id) if id}
     people = load_people(user_ids, viewer_id=viewer_id)
+    people.groups = load_groups((tweet.group_id for tweet in tweets), viewer_id=viewer_id)
     readable, blocked_messages = {}, []
     for tweet in tweets:
         audience = audience_of(tweet)

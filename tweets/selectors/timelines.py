@@ -52,7 +52,7 @@ def list_entries(
     """Lists the authors' tweets and reposts and the hashtags' public tweets, except imports.
 
     Direct messages are left out, unless the viewer wrote or received them. Any other remote
-    reply is left out if its parent is missing.
+    reply is left out if its parent is missing. Group posts are never listed by their author.
     """
     entries = Tweet.objects.filter(imported=False).order_by("-id")
     visible_entries = entries.filter(

@@ -18,7 +18,7 @@ from common.text.length import MAX_CHARACTERS, MAX_THREAD_POSTS
 from common.times import format_time, parse_time
 from grpc_services.clients.tweets import Visibility
 from hydration.shapes.tweets import AttachmentSerializer, TweetSerializer
-from tweets.serializers.tweets import PostBody, recipients_field
+from tweets.serializers.tweets import PostBody, group_field, recipients_field
 
 _PARTS_HELP = "the tweets in their order; errors name a part's field as `parts[0].content`"
 _REPLY_TO_HELP = "the id of the tweet that the first part answers"
@@ -58,6 +58,7 @@ class PartBody(PostBody):
     )
     visibility = None  # type: ignore[assignment]  # DRF's way to remove a field
     recipient_ids = None  # type: ignore[assignment]
+    group_id = None  # type: ignore[assignment]
 
 
 def _parts_field(*, required: bool) -> ListField:
@@ -79,6 +80,7 @@ class ThreadBody(StrictSerializer):
     reply_to = IdField(required=False, help_text=_REPLY_TO_HELP)
     visibility = OptionField(get_args(Visibility), required=False, help_text=_VISIBILITY_HELP)
     recipient_ids = recipients_field()
+    group_id = group_field()
 
     def to_internal_value(self, data: Any) -> Any:
         """Validates the body, and flattens the errors of posts to keys like `parts[1].content`.
@@ -118,6 +120,7 @@ class DraftChangesBody(ThreadBody):
         help_text=f"{_VISIBILITY_HELP}; `usual` takes back a choice",
     )
     recipient_ids = recipients_field(may_be_empty=True)
+    group_id = group_field(may_be_empty=True)
     scheduled_at = TimeField(
         required=False, allow_blank=True, help_text=f"{_TIME_HELP}; empty for none"
     )
@@ -139,6 +142,7 @@ class DraftSerializer(serializers.Serializer[Any]):
         help_text="if you chose no visibility: the draft gets the narrower of this and the default",
     )
     recipient_ids = serializers.ListField(child=serializers.CharField(), allow_null=True)
+    group_id = serializers.CharField(allow_null=True, help_text="also for a reply in a group")
     media = AttachmentSerializer(many=True, help_text="of all parts; empty while media is down")
     scheduled_at = serializers.DateTimeField(allow_null=True)
     failure = serializers.CharField(allow_null=True, help_text="why it was not posted at its time")

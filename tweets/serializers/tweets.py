@@ -23,7 +23,7 @@ from common.http.serializers import (
 )
 from common.limits.media import MAX_PER_TWEET
 from grpc_services.clients import polls
-from grpc_services.clients.tweets import Visibility
+from grpc_services.clients.tweets import StoredVisibility, Visibility
 from grpc_services.domain.constants import (
     MAX_POLL_OPTIONS,
     MAX_RECIPIENTS,
@@ -123,6 +123,18 @@ def recipients_field(*, may_be_empty: bool = False) -> ListField:
     )
 
 
+def group_field(*, may_be_empty: bool = False) -> IdField:
+    help_text = (
+        "posts it to this group of yours, and cannot go with `visibility` or `recipient_ids`; "
+        "a reply is always in its parent's group"
+    )
+    return IdField(
+        required=False,
+        allow_blank=may_be_empty,
+        help_text=f"{help_text}; empty for none" if may_be_empty else help_text,
+    )
+
+
 class EditBody(StrictSerializer):
     content = TextField(required=False, allow_blank=True, help_text=_CONTENT_HELP)
     content_warning = LineField(
@@ -185,6 +197,7 @@ class PostBody(EditBody, PolicyBody):
         ),
     )
     recipient_ids = recipients_field()
+    group_id = group_field()
     keep_recipients = None  # type: ignore[assignment]  # DRF's way to remove a field
     check_names = None  # type: ignore[assignment]
     reset_votes = None  # type: ignore[assignment]
@@ -199,7 +212,7 @@ class PostBody(EditBody, PolicyBody):
 
 class MentionsBody(StrictSerializer):
     content = TextField(allow_blank=True)
-    visibility = OptionField(get_args(Visibility))
+    visibility = OptionField(get_args(StoredVisibility))
 
 
 class DeleteQuery(serializers.Serializer[Any]):

@@ -27,6 +27,7 @@ from tweets.services.deletion import (
     remove_user_batch,
 )
 from tweets.services.editing import edit_tweet
+from tweets.services.group_pins import pin_in_group, unpin_in_group
 from tweets.services.hidden_trends import (
     hide_trend,
     hide_trending_tweet,

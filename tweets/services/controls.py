@@ -4,7 +4,7 @@ from django.utils import timezone
 
 from common.database.transactions import atomic
 from common.errors import no_such
-from grpc_services.clients.tweets import MENTIONED
+from grpc_services.clients.tweets import GROUP, MENTIONED
 from grpc_services.clients.tweets import Tweet as TweetRecord
 from hydration.invalidate import Change, drop_after_commit
 from messaging.events import PolicyChanged, QuoteDetached
@@ -20,7 +20,7 @@ def change_policies(*, tweet_id: int, user_id: int, **policies: str) -> TweetRec
     tweet = get_controlled_tweet(tweet_id, user_id=user_id)
     if tweet.parent_id and "reply_policy" in policies:
         raise misplaced_reply_policy()
-    if tweet.visibility == MENTIONED:
+    if tweet.visibility in (MENTIONED, GROUP):
         return tweet
 
     with atomic("tweets"):

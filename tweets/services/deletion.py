@@ -320,6 +320,7 @@ def _event(
         deleted_by="moderator" if by_moderator else "author",
         media_ids=tuple(media_ids),
         is_remote=bool(tweet.url),
+        group_id=tweet.group_id,
     )
 
 

@@ -48,6 +48,7 @@ def pin(*, tweet_id: int, user_id: int) -> TweetRecord:
     """Pins one of the user's own tweets to their profile. At most `MAX_PINNED` can be pinned."""
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     permissions.pin_tweet.check(user_id=user_id, author_id=tweet.user_id)
+    permissions.pin_to_profile.check(is_in_group=bool(tweet.group_id))
     _mark(Pin, tweet.id, user_id, locks_tweet=True)
     return replace(tweet, pinned=True)
 

@@ -37,6 +37,7 @@ class ThreadAudience(NamedTuple):
     visibility: str = ""  # empty for the default
     widest: Visibility = PUBLIC  # narrows the default
     recipient_ids: Sequence[int] = ()
+    group_id: int | None = None
 
 
 def post_thread(
@@ -46,21 +47,23 @@ def post_thread(
     reply_to: int | None = None,
     visibility: str = "",
     recipient_ids: Sequence[int] = (),
+    group_id: int | None = None,
     idempotency_key: str | None = None,
 ) -> list[int]:
     """Posts a thread and returns its ids. Each item of `parts` is a validated `PartBody`."""
 
     def create(record: RecordIds) -> list[int]:
-        unsaved_tweets = prepare(
-            user_id, parts, ThreadAudience(reply_to, visibility, recipient_ids=recipient_ids)
-        )
+        audience = ThreadAudience(reply_to, visibility, PUBLIC, recipient_ids, group_id)
+        unsaved_tweets = prepare(user_id, parts, audience)
         check_post_rate(user_id, parts)
         with atomic("tweets"):
             ids = write(unsaved_tweets)
             record(ids)
         return ids
 
-    request = ["thread", parts, reply_to, visibility, *recipient_ids]
+    request: list[object] = ["thread", parts, reply_to, visibility, *recipient_ids]
+    if group_id:
+        request.append({"group_id": group_id})
     return create_once(create, user_id=user_id, key=idempotency_key, request=request)
 
 
@@ -92,7 +95,8 @@ def prepare(
             if tweet.visibility == MENTIONED and not recipient_ids:
                 tweet = _with_recipients(tweet, previous=unsaved_tweets[-1] if index else None)
         unsaved_tweets.append(tweet)
-        audience = audience._replace(reply_to=None, visibility=tweet.visibility)
+        visibility = "" if tweet.group_id else tweet.visibility
+        audience = audience._replace(reply_to=None, visibility=visibility, group_id=tweet.group_id)
     if recipient_ids:
         addressing.check_addressed(unsaved_tweets[0], recipient_ids)
     else:
@@ -168,6 +172,7 @@ def _options_of(post: Json, audience: ThreadAudience) -> Options:
     options = {name: value for name, value in post.items() if name not in ("content", "key")}
     options["visibility"] = audience.visibility or None
     options["recipient_ids"] = audience.recipient_ids
+    options["group_id"] = audience.group_id
     options["media_ids"] = list(map(int, post.get("media_ids", ())))
     if "quote_of" in post:
         options["quote_of"] = require_id(post["quote_of"], "tweet")

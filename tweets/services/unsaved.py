@@ -7,12 +7,21 @@ from typing import Any
 from common.ids import EPOCH, created_at
 from grpc_services.attributes import ATTRIBUTES, AttributeArguments
 from grpc_services.clients import media
-from grpc_services.clients.tweets import MENTIONED, PUBLIC, Tweet, Visibility
+from grpc_services.clients.tweets import (
+    GROUP,
+    MENTIONED,
+    PUBLIC,
+    StoredVisibility,
+    Tweet,
+    Visibility,
+)
 from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES, narrowest
+from grpc_services.domain.group_writers import check_may_write
 from hydration.visibility import People
 from tweets import selectors
 from tweets.rules import consent, policies
 from tweets.rules.audience import default_visibility
+from tweets.rules.groups import choose_group
 from tweets.rules.polls import PollRequest, start_poll
 from tweets.text.entities import entities_of, resolve_mentions
 
@@ -23,6 +32,7 @@ class Options(AttributeArguments, total=False):
     quote_of: int | None  # a repost's id refers to the original tweet
     visibility: Visibility | None  # None for the default, see `tweets.rules.audience`
     recipient_ids: Sequence[int]  # makes it a direct message
+    group_id: int | None  # a reply is in its parent's group by default
     media_ids: list[int]
     poll: PollRequest | None
     without_preview: bool
@@ -80,7 +90,7 @@ def fill_dependent_fields(
     """Fills in the fields that depend on other tweets, and on the accounts and media services.
 
     The tweet's visibility is never wider than `widest`. Every tweet that a member writes passes
-    here, so this function enforces who may reply and quote.
+    here, so this function enforces who may reply, quote and post to a group.
     """
     user_id, parent = tweet.user_id, None
     if tweet.parent_id is not None:
@@ -99,13 +109,18 @@ def fill_dependent_fields(
         quoted = selectors.get_visible_tweet(tweet.quote_of, viewer_id=user_id)
         policies.check_quote(quoted, user_id=user_id)
         tweet = replace(tweet, quote_of=quoted.id, quote_user_id=quoted.user_id)
-    visibility = tweet.visibility
-    if not (options.get("visibility") or tweet.addressed_ids):
-        visibility = default_visibility(user_id, parent=parent, author=author)
-    if widest != PUBLIC:
-        visibility = narrowest(visibility, widest)
+    if group_id := choose_group(
+        options.get("group_id"),
+        parent=parent,
+        has_visibility=bool(options.get("visibility")),
+        has_recipients=bool(tweet.addressed_ids),
+    ):
+        tweet = replace(tweet, group_id=group_id)
+    visibility = _choose_visibility(tweet, options, parent, author, widest)
     if parent:
         policies.check_reply(parent, user_id=user_id, visibility=visibility)
+    elif group_id:
+        check_may_write(group_id, user_id=user_id)
     tweet = _with_default_policies(tweet, options, author, visibility)
     mention_text = "" if tweet.addressed_ids else tweet.content
     mentions = resolve_mentions(
@@ -119,10 +134,21 @@ def fill_dependent_fields(
     return replace(tweet, visibility=visibility, entities=entities)
 
 
+def _choose_visibility(
+    tweet: Tweet, options: Options, parent: Tweet | None, author: People | None, widest: Visibility
+) -> StoredVisibility:
+    if tweet.group_id:
+        return GROUP
+    visibility = tweet.visibility
+    if not (options.get("visibility") or tweet.addressed_ids):
+        visibility = default_visibility(tweet.user_id, parent=parent, author=author)
+    return visibility if widest == PUBLIC else narrowest(visibility, widest)
+
+
 def _with_default_policies(
     tweet: Tweet, options: Options, author: People | None, visibility: str
 ) -> Tweet:
-    if visibility == MENTIONED:
+    if visibility in (MENTIONED, GROUP):
         return replace(tweet, reply_policy=EVERYONE, quote_policy=EVERYONE)
     names = ["quote_policy"] if tweet.parent_id else POLICY_CHOICES
     unset_names = [name for name in names if not options.get(name)]

@@ -139,6 +139,8 @@ SPECTACULAR_SETTINGS: dict[str, Any] = {
     "ENFORCE_NON_BLANK_FIELDS": True,
     "ENUM_NAME_OVERRIDES": {
         "VisibilityEnum": ["public", "unlisted", "followers", "mentioned"],
+        "StoredVisibilityEnum": ["public", "unlisted", "followers", "mentioned", "group"],
+        "GroupRoleEnum": ["leader", "member"],
         "VerdictEnum": ["show", "hold", "drop"],
     },
     "ENUM_GENERATE_CHOICE_DESCRIPTION": False,

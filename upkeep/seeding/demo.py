@@ -30,6 +30,7 @@ from tweets.models import Bookmark, Like, Tweet
 from tweets.text.entities import dump_mentions
 from upkeep.program import PROGRAM
 from upkeep.seeding import demo_polls, journal
+from upkeep.seeding.demo_groups import add_groups
 from upkeep.seeding.demo_lists import add_list
 from upkeep.seeding.demo_pages import add_site_pages
 from upkeep.seeding.demo_reports import add_reports
@@ -142,9 +143,11 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     tweets = _tweets(threads, users, now, rng)
     likes, reposts = _reactions(tweets, list(users.values()), follows, now, rng)
     bookmarks = _bookmarks(likes, rng)
-    poll_and_messages = demo_polls.make_tweets(
-        lambda author, content, age: _tweet(users, author, content, id_at(now - age, rng))
-    )
+
+    def write_tweet(author: str, content: str, age: timedelta) -> Tweet:
+        return _tweet(users, author, content, id_at(now - age, rng))
+
+    poll_and_messages = demo_polls.make_tweets(write_tweet)
     tweets += poll_and_messages
 
     task = progress.add_task("demo data", total=6)
@@ -161,9 +164,11 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
         progress.advance(task)
         add_follows(follows)
         add_list(users)
+        group_posts = add_groups(users, write_tweet)
         progress.advance(task)
         with atomic("tweets"):
             posts = add_tweets(tweets)
+            add_tweets(group_posts)
             progress.advance(task)
             add_likes(likes)
             demo_polls.add_votes_and_chat(poll_and_messages, users)

@@ -16,21 +16,28 @@ from hydration.shapes import Json
 from hydration.shapes.tweets import ATTRIBUTE_FIELDS
 from operations.responses import ThreadPage
 from tweets import operations as tweets
-from web.forms import languages, recipients, uploading
+from web.forms import audiences, languages, recipients, uploading
 from web.forms.composer import FORM_FIELDS, composer_context
 from web.forms.policies import read_policies
 from web.forms.polls import check_poll, read_poll
 from web.forms.recipients import Recipient
+from web.lookups import find_own_groups
 from web.pages.version import VERSION_FIELD
 from web.visitors import Defaults, Request, recall_defaults
 
 
 class Destination(NamedTuple):
-    """The parent, visibility and recipients of a form's tweet or thread."""
+    """The parent and the audience of a form's tweet or thread."""
 
     reply_to: str  # empty if the tweet is not a reply
-    visibility: str  # empty for the default
+    visibility: str  # empty for the default, and in a group
     to: Sequence[Recipient] = ()
+    group_id: str = ""
+
+    @property
+    def may_leave_site(self) -> bool:
+        """Returns whether a mention can address somebody on another server."""
+        return not (self.to or self.group_id)
 
     @property
     def recipient_ids(self) -> list[str]:
@@ -64,7 +71,7 @@ def read_post(request: Request, attachments: list[Json]) -> Json:
 
 
 def read_destination(request: Request) -> Destination:
-    """Returns the parent, visibility and recipients that the form specifies.
+    """Returns the parent and the audience that the form specifies.
 
     Raises `Invalid` for a direct message with an empty To line. `resubmission_context` then fills
     the To line with the usernames at the start of the text, for the user to check.
@@ -73,6 +80,10 @@ def read_destination(request: Request) -> Destination:
     """
     form, viewer_id = request.POST, request.viewer_id
     destination = Destination(form.get("reply", ""), form.get("visibility", ""))
+    if destination.visibility == audiences.UNCHOSEN:
+        raise Invalid.of_field("visibility", _("must be chosen"))
+    if group_id := audiences.parse_group(destination.visibility):
+        return destination._replace(visibility="", group_id=group_id)
     if destination.visibility != "mentioned":
         return destination
     destination = destination._replace(to=recipients.read_to_line(form, viewer_id))
@@ -137,6 +148,8 @@ def form_context(
         defaults=defaults,
         values={name: form[name] for name in FORM_FIELDS if name in form},
         draft=draft,
+        groups=() if parent else [group for group in find_own_groups() if not group["is_archived"]],
+        group_id=audiences.parse_group(audiences.format_group(form.get("group", ""))),
     )
 
 

@@ -15,6 +15,7 @@ from django.http import QueryDict
 
 from grpc_services.domain.constants import MENTIONED, VISIBILITIES, narrowest
 from hydration.shapes import Json
+from web.forms.audiences import format_group
 from web.forms.composer_form import Destination
 
 # The form field `opened` holds the digest of the post as it was when it was opened. If the post was
@@ -69,16 +70,18 @@ def find_place(posts: list[Json], post: Json, form: QueryDict) -> Place:
 
 def digest_audience(draft: Json) -> str:
     """Returns the value of the form field `opened_audience`."""
-    return digest({"visibility": _get_choice(draft), "to": draft["recipient_ids"]})
+    return digest({"visibility": get_choice(draft), "to": draft["recipient_ids"]})
 
 
 def undoes_narrowing(draft: Json, destination: Destination, form: QueryDict) -> bool:
     """Returns whether the form adds readers to an audience that was chosen after it was opened."""
     if form.get("opened_audience") in (None, "", digest_audience(draft)):
         return False
+    if destination.group_id or draft["group_id"]:
+        return destination.group_id != str(draft["group_id"])
     if destination.visibility == MENTIONED == draft["visibility"]:
         return not set(destination.recipient_ids) <= set(draft["recipient_ids"] or ())
-    if destination.visibility == _get_choice(draft):
+    if destination.visibility == get_choice(draft):
         return False
     if destination.visibility not in ("", *VISIBILITIES):
         return True
@@ -86,8 +89,10 @@ def undoes_narrowing(draft: Json, destination: Destination, form: QueryDict) -> 
     return narrowest(stored, destination.visibility) != narrowest(destination.visibility)
 
 
-def _get_choice(draft: Json) -> str:
-    """Returns the visibility that the author has chosen, or "" for the default."""
+def get_choice(draft: Json) -> str:
+    """Returns the audience that the author has chosen as a form's value, or "" for the default."""
+    if draft["group_id"]:
+        return format_group(draft["group_id"])
     return "" if draft["widest_visibility"] else draft["visibility"] or ""
 
 

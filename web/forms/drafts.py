@@ -13,7 +13,7 @@ from common.times import parse_time
 from hydration.shapes import Json
 from operations.json_types import UserSummary
 from web.forms import recipients
-from web.lookups import find_users
+from web.lookups import find_own_groups, find_users
 from web.pages.field_errors import describe_problem
 from web.wording import reword
 
@@ -22,13 +22,17 @@ _FIELD_PATTERN = re.compile(r"(?:parts\[(?P<index>\d+)\]\.?)?(?P<name>[a-z_]*): 
 
 
 def present(draft: Json, zone: ZoneInfo) -> Json:
-    """Adds the draft's URL, local time and recipients, and the attachments of each post."""
+    """Adds the draft's URL, local time, recipients and group, and the attachments of each post."""
     return present_all([draft], zone)[0]
 
 
 def present_all(drafts: Sequence[Json], zone: ZoneInfo) -> list[Json]:
     users = find_users({id for draft in drafts for id in draft["recipient_ids"] or ()})
-    return [_present(draft, zone, users) for draft in drafts]
+    has_groups = any(draft["group_id"] for draft in drafts)
+    groups = {group["id"]: group for group in find_own_groups()} if has_groups else {}
+    return [
+        _present(draft, zone, users) | {"group": groups.get(draft["group_id"])} for draft in drafts
+    ]
 
 
 def lacks_recipients(draft: Json) -> bool:

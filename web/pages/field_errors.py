@@ -22,6 +22,7 @@ _SUBJECTS = {
     "email": "the address",
     "fields": "the list of facts",
     "following_id": "that account",
+    "is_closed": "a closed group",
     "keep_from_likes": "the number of likes",
     "media_ids": "the list of attachments",
     "parts": "the thread",
@@ -30,7 +31,9 @@ _SUBJECTS = {
     "recipient_ids": "the To line",
     "reply_to": "the post that you reply to",
     "scheduled_at": "the time",
+    "slug": "the short name",
     "to": "the To line",
+    "usernames": "the list",
     "visibility": "the audience",
 }
 # An error about a part of a field begins with that part, as in "options: must differ".

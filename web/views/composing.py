@@ -136,7 +136,7 @@ def _post(request: Request) -> HttpResponse:
         uploaded.raise_first_error()
         fields = read_post(request, attachments)
         destination = read_destination(request)
-        if not destination.to:
+        if destination.may_leave_site:
             fetch_mentioned(fields["content"])
         with recipients.explaining_rejected_recipients(destination.to):
             submit = drafting.start_draft if form.get("do") else _post_now
@@ -163,6 +163,7 @@ def _post_now(request: Request, fields: Json, destination: Destination) -> HttpR
             **fields,
             visibility=visibility,
             recipient_ids=destination.recipient_ids or None,
+            group_id=destination.group_id or None,
             idempotency_key=make_idempotency_key(request.POST, fields, destination),
         )["tweet"]
     except NotFound:

@@ -73,7 +73,7 @@ def edit(request: Request, draft_id: str) -> HttpResponse:
             uploaded.raise_first_error()
             post = read_post(request, attachments)
         destination = read_destination(request)
-        if not destination.to:
+        if destination.may_leave_site:
             fetch_mentioned(post["content"])
         if draft is None:
             return _handle_missing_draft(request, draft_id, post, destination)
@@ -105,6 +105,7 @@ def _create(form: QueryDict, post: Json, destination: Destination) -> Json:
             reply_to=destination.reply_to or None,
             visibility=destination.visibility or None,
             recipient_ids=destination.recipient_ids or None,
+            group_id=destination.group_id or None,
             idempotency_key=make_idempotency_key(form, post, destination),
         )["draft"]
     return draft
@@ -139,6 +140,7 @@ def _save(request: Request, draft: Json, post: Json, destination: Destination) -
         "reply_to": destination.reply_to,
         "visibility": destination.visibility or "usual",
         "recipient_ids": destination.recipient_ids,
+        "group_id": destination.group_id,
     }
     with (
         explaining_errors(is_thread=len(new_posts) > 1),
@@ -203,8 +205,7 @@ def _open(request: Request, draft: Json) -> HttpResponse:
     previous = posts[max(index - 1, 0)]
     post = {name: previous.get(name, "") for name in _INHERITED_FIELDS} if is_new else posts[index]
     form = {"language": "", **post, "quote": post.get("quote_of")}
-    visibility = None if draft["widest_visibility"] else draft["visibility"]
-    form |= {"reply": draft["reply_to"], "visibility": visibility}
+    form |= {"reply": draft["reply_to"], "visibility": draft_parts.get_choice(draft) or None}
     form["reply_policy"] = posts[0].get("reply_policy", "")
     context = form_context(request, form, defaults=fetch_defaults(request), draft=draft)
     if ids := draft["recipient_ids"]:

@@ -145,7 +145,7 @@ def publish(
 
 
 def _fetch_mentioned(draft: Json) -> None:
-    if not draft["recipient_ids"]:
+    if not (draft["recipient_ids"] or draft["group_id"]):
         fetch_mentioned(*(post["content"] for post in draft["parts"]))
 
 

@@ -96,6 +96,7 @@ def thread(request: Request, name: str, tweet_id: str) -> HttpResponse:
         refusal=response["reply_refusal"],
         is_refused=bool(response["reply_refusal"]),
         filled_id=federating.start_fill(request, tweet, is_post=True),
+        pen_group_id=tweet.get("group_id"),
         sort=sort,
         sorts=_SORT_LABELS.items() if len(replies) > 1 and not is_later_page else (),
         **composer_context(request, reply_to=tweet),

@@ -1,4 +1,4 @@
-"""Links accounts to the provider, and keeps their role and sessions in step with it.
+"""Links accounts to the provider, and keeps their role, groups and sessions in step with it.
 
 An identity changes only while its user's row is locked.
 """
@@ -17,6 +17,7 @@ from accounts.selectors.roles import MEMBER, MODERATOR
 from accounts.services.admission import withdraw_unauthorized_invitations
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.mailing import warn_owner
+from accounts.services.memberships import follow_claims
 from accounts.services.moderation_log import publish_log_entry
 from common.database.transactions import atomic, lock
 from common.errors import Conflict, Unauthenticated
@@ -136,6 +137,7 @@ def _renew(user: User, identity: Identity, claims: Claims) -> None:
         _give_role(user, identity)
     else:
         _take_back_role(user, identity)
+    follow_claims(user, () if user.has_left else claims.group_claims)
     identity.logged_in_at, identity.is_expired = timezone.now(), False
     identity.save()
 
@@ -143,6 +145,7 @@ def _renew(user: User, identity: Identity, claims: Claims) -> None:
 def _expire(user: User, identity: Identity) -> None:
     _take_back_role(user, identity)
     end_all_sessions(user)
+    follow_claims(user, ())
     identity.is_expired = True
     identity.save()
 

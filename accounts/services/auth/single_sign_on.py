@@ -17,6 +17,7 @@ from accounts.models import Method, Step, User
 from accounts.oidc import code_flow
 from accounts.oidc.claims import Claims, describe_membership, read_claims
 from accounts.oidc.provider import ProviderDown, ProviderError
+from accounts.selectors.groups import list_claims
 from accounts.services.auth.identities import record_provider_login
 from accounts.services.auth.logging_in import admit_user
 from accounts.services.auth.pending_logins import (
@@ -113,7 +114,7 @@ def _arrive(callback: Callback) -> _Arrival:
         fresh_since = details["fresh_since"]
         fields = code_flow.redeem(callback.secret, callback.code, fresh_since=fresh_since)
 
-    claims = read_claims(fields)
+    claims = read_claims(fields, list_claims())
     facts = {"is_restricted": bool(settings.OIDC_MEMBERS), "is_member": claims.is_member}
     is_admitted = permissions.enter_by_provider.allows(**facts)
     user = record_provider_login(claims, is_admitted=is_admitted)

@@ -8,6 +8,7 @@ from search.index import (
     FRESHNESS_DECAY,
     FRESHNESS_SCALE,
     MIN_FRESHNESS,
+    RESTRICTED_RELEVANCE,
     Position,
     end_of_hour_ms,
 )
@@ -40,10 +41,6 @@ def render(query: Query, position: Position, name: str) -> dict[str, Any]:
 def _matches(query: Query, position: Position, name: str) -> dict[str, Any]:
     clauses = _clauses(query)
     clauses["must_not"].append({"term": {"hidden": True}})
-    # A snapshot may include the restricted index although this viewer's query does not.
-    if query.restricted or position.snapshot:
-        allowed = [{"term": {"_index": name}}, _has_any(query.restricted or Filter())]
-        clauses.setdefault("filter", []).append({"bool": {"should": allowed}})
     if position.seen:
         clauses["must_not"].append({"ids": {"values": list(position.seen)}})
     if sequences := query.word_sequences:
@@ -51,7 +48,17 @@ def _matches(query: Query, position: Position, name: str) -> dict[str, Any]:
             {"match_phrase": {"words": {"query": words, "boost": ADJACENCY_BOOST}}}
             for words in sequences
         ]
-    return {"bool": clauses}
+    # A snapshot may include the restricted index although this viewer's query does not.
+    if not (query.restricted or position.snapshot):
+        return {"bool": clauses}
+    is_public = {"term": {"_index": name}}
+    allowed = [{"bool": clauses}, _has_any(query.restricted or Filter())]
+    restricted = {"bool": {"filter": allowed, "must_not": is_public}}
+    alternatives = [
+        {"bool": {"must": {"bool": clauses}, "filter": is_public}},
+        {"constant_score": {"filter": restricted, "boost": RESTRICTED_RELEVANCE}},
+    ]
+    return {"bool": {"should": alternatives}}
 
 
 def _clauses(query: Query) -> dict[str, list[dict[str, Any]]]:

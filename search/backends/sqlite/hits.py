@@ -13,6 +13,7 @@ from search.backends.sqlite.query import Sql
 from search.backends.sqlite.streams import select_hits
 from search.index import (
     ADJACENCY_BOOST,
+    RESTRICTED_RELEVANCE,
     RESULT_WINDOW,
     Hit,
     HitPage,
@@ -42,17 +43,18 @@ def rank(sources: Sequence[Source], position: Position) -> RankedHits:
 
     Ranks only the newest `RESULT_WINDOW` hits of each source.
     """
-    ranked = [
-        hit for source in sources for hit in _score(source.connection, source.query, position)
-    ]
+    ranked = [hit for source in sources for hit in _score(source, position)]
     return sorted(ranked, reverse=True)[:RESULT_WINDOW]
 
 
-def _score(connection: sqlite3.Connection, query: Query, position: Position) -> RankedHits:
+def _score(source: Source, position: Position) -> RankedHits:
+    connection, query, is_restricted = source
     now_ms = end_of_hour_ms(position.hour)
     seen = {parse_id(key) for key in position.seen}
-    relevance = _BM25_SQL
-    if sequences := [f" {words} " for words in query.word_sequences]:
+    relevance = str(RESTRICTED_RELEVANCE) if is_restricted else _BM25_SQL
+    sequences = [] if is_restricted else [f" {words} " for words in query.word_sequences]
+    bonus = 0 if is_restricted else len(query.hashtags)
+    if sequences:
         has_sequence = " OR ".join([_HAS_SEQUENCE_SQL] * len(sequences))
         relevance += f" * (1 + {ADJACENCY_BOOST} * ({has_sequence} > 0))"
     from_sql, values = select_hits(connection, query)
@@ -62,7 +64,7 @@ def _score(connection: sqlite3.Connection, query: Query, position: Position) -> 
         (*sequences, *values, RESULT_WINDOW),
     )
     return [
-        ((relevance + len(query.hashtags)) * freshness(now_ms - created_ms), created_ms, id)
+        ((relevance + bonus) * freshness(now_ms - created_ms), created_ms, id)
         for relevance, created_ms, id in rows
         if id not in seen
     ]

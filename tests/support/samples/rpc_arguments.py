@@ -9,6 +9,7 @@ from django.utils import timezone
 from common.drift import Drift
 from common.ids import MAX_ID
 from grpc_services.clients.accounts import ProfileField
+from grpc_services.clients.groups import Reader
 from grpc_services.clients.imports import (
     ArchivedFile,
     ImportedBookmark,
@@ -68,6 +69,7 @@ class Subjects:
     tweet_id: int
     media_id: int = 1
     list_id: int = 1
+    group_id: int = 1
 
     def make_arguments(self, rpc: Rpc[..., Any]) -> dict[str, Any]:
         values = self._usual_values(rpc.service) | self._special_values(rpc.name.split("/")[1])
@@ -77,7 +79,7 @@ class Subjects:
         user_id, tweet_id = self.user_id, self.tweet_id
         false_flags = (
             *("by_moderator", "frees_uri", "has_mentions", "has_messages", "is_granted"),
-            *("is_lifted", "is_undone", "were_reset", "with_expired", "with_limited"),
+            *("is_lifted", "is_undone", "were_reset", "with_bell", "with_expired", "with_limited"),
         )
         return {
             **dict.fromkeys(("user_id", "viewer_id", "owner_id"), user_id),
@@ -97,6 +99,8 @@ class Subjects:
             "comment": "Spam.",
             "drift": [Drift("user", user_id, "num_tweets", stored=99, counted=0)],
             "file": FILE,
+            "group_id": self.group_id,
+            "group_ids": [self.group_id],
             "handle": "ann@a.example",
             "host": "a.example",
             "increments": [TweetIncrement(user_id=user_id, delta=1, idempotency_key=str(user_id))],
@@ -110,6 +114,7 @@ class Subjects:
             "names": ["a"],
             "pairs": [(user_id, user_id)],
             "password": PASSWORD,
+            "positions": {self.group_id: 0},
             "post": make_post(user_id),
             "posts": [make_post(user_id)],
             "preferences": [PREFERENCE],
@@ -117,6 +122,7 @@ class Subjects:
             "purpose": "tweet",
             "queries": [],
             "reactions": [(tweet_id, user_id)],
+            "readers": [Reader(user_id, self.group_id)],
             "relations": [RELATION],
             "result": UploadResult("stored", self.media_id),
             "section": _SECTIONS.get(service, service),

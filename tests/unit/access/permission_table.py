@@ -1,7 +1,9 @@
 """The expected response to each role, for every route and method.
 
 The objects in the routes are the owner's: a tweet by the owner, a follow of a user that the owner
-follows. `nobody` has no token, `other` is a signed-in user without a relation to the objects,
+follows, and a closed group that the owner leads, but which does not have the tweet.
+
+`nobody` has no token, `other` is a signed-in user without a relation to the objects,
 `suspended` has a token from before the suspension, `staff` is a superuser. The tests
 fail for a route, method or RPC without a row, and for a row whose route or RPC does not exist.
 """
@@ -97,6 +99,22 @@ GET     /lists/<list_id>/feed                               401     200    404  
 GET     /lists/<list_id>/members                            401     200    404    401        404
 POST    /lists/<list_id>/members/<name>                     401     200    404    401        404
 DELETE  /lists/<list_id>/members/<name>                     401     200    404    401        404
+
+GET     /users/me/groups                                    401     200    200    401        200
+POST    /users/me/groups                                    401     403    403    401        200
+GET     /groups/<group_id>                                  401     200    200    401        200
+PATCH   /groups/<group_id>                                  401     200    403    401        200
+DELETE  /groups/<group_id>                                  401     403    403    401        204
+GET     /groups/<group_id>/feed                             401     200    403    401        403
+GET     /groups/<group_id>/members                          401     200    403    401        200
+POST    /groups/<group_id>/members                          401     200    403    401        200
+PATCH   /groups/<group_id>/members/<name>                   401     204    403    401        204
+DELETE  /groups/<group_id>/members/<name>                   401     204    403    401        204
+POST    /groups/<group_id>/membership                       401     200    403    401        403
+PATCH   /groups/<group_id>/membership                       401     204    404    401        404
+DELETE  /groups/<group_id>/membership                       401     200    200    401        200
+POST    /groups/<group_id>/pins/<tweet_id>                  401     404    404    401        404
+DELETE  /groups/<group_id>/pins/<tweet_id>                  401     404    404    401        404
 
 GET     /follow                                             401     200    200    401        200
 POST    /follow                                             401     400    200    401        200

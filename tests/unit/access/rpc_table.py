@@ -37,6 +37,10 @@ accounts.Calls/enforcement.find_user_ids             401     found    found    f
 accounts.Calls/enforcement.get_standings             401     found    found    found      found
 accounts.Calls/enforcement.restrict                  401     none     none     none       none
 accounts.Calls/filters.get_filters                   401     found    none     none       none
+accounts.Calls/groups.check_readable                 401     none     denied   401        denied
+accounts.Calls/groups.get_member_ids                 401     found    found    found      found
+accounts.Calls/groups.get_readable_groups            401     found    none     none       none
+accounts.Calls/groups.list_readable                  401     found    none     none       none
 accounts.Calls/imports.add_preferences               401     none     none     404        none
 accounts.Calls/imports.add_relations                 401     found    found    found      found
 accounts.Calls/languages.find_choices                401     none     none     none       none
@@ -102,6 +106,10 @@ tweets.Calls/enforcement.allow_import                401     none     none     n
 tweets.Calls/enforcement.mark_sensitive              401     none     none     none       none
 tweets.Calls/enforcement.remove_previews             401     none     none     none       none
 tweets.Calls/enforcement.remove_tweets               401     none     none     none       none
+tweets.Calls/groups.find_group_ids                   401     none     none     none       none
+tweets.Calls/groups.find_unread                      401     none     none     none       none
+tweets.Calls/groups.list_pinned_ids                  401     none     none     none       none
+tweets.Calls/groups.list_post_ids                    401     none     none     none       none
 tweets.Calls/imports.add_bookmarks                   401     found    found    found      found
 tweets.Calls/imports.add_tweet_batch                 401     none     none     none       none
 tweets.Calls/imports.describe_keys                   401     none     none     none       none

@@ -15,6 +15,31 @@ accounts.count_waiting       is_staff=no                              forbidden
 accounts.notify_everybody    is_moderator=yes is_author=yes           allowed
 accounts.notify_everybody    is_moderator=yes is_author=no            forbidden
 accounts.notify_everybody    is_moderator=no is_author=yes            forbidden
+accounts.read_group          is_closed=yes is_member=yes is_local=yes allowed
+accounts.read_group          is_closed=no is_member=no is_local=yes   allowed
+accounts.read_group          is_closed=yes is_member=no is_local=yes  forbidden
+accounts.read_group          is_closed=no is_member=no is_local=no    forbidden
+accounts.create_group        is_moderator=yes num_groups=1 limit=2    allowed
+accounts.create_group        is_moderator=yes num_groups=2 limit=2    invalid
+accounts.create_group        is_moderator=no num_groups=1 limit=2     forbidden
+accounts.manage_group        is_leader=yes is_administrator=no        allowed
+accounts.manage_group        is_leader=no is_administrator=yes        allowed
+accounts.manage_group        is_leader=no is_administrator=no         forbidden
+accounts.open_group          is_closed=no                             allowed
+accounts.open_group          is_closed=yes                            invalid
+accounts.set_group_claim     is_administrator=yes                     allowed
+accounts.set_group_claim     is_administrator=no                      forbidden
+accounts.delete_group        is_administrator=yes has_posts=no        allowed
+accounts.delete_group        is_administrator=yes has_posts=yes       conflict
+accounts.delete_group        is_administrator=no has_posts=no         forbidden
+accounts.join_group          is_closed=no                             allowed
+accounts.join_group          is_closed=yes                            forbidden
+accounts.grow_group          is_archived=no num_members=2 limit=2     allowed
+accounts.grow_group          is_archived=no num_members=3 limit=2     invalid
+accounts.grow_group          is_archived=yes num_members=1 limit=2    invalid
+accounts.notify_group        is_leader=yes is_author=yes              allowed
+accounts.notify_group        is_leader=yes is_author=no               forbidden
+accounts.notify_group        is_leader=no is_author=yes               forbidden
 accounts.set_up_site         is_administrator=yes                     allowed
 accounts.set_up_site         is_administrator=no                      forbidden
 accounts.confirm_email       user_id=1 owner_id=1                     allowed
@@ -230,6 +255,10 @@ tweets.send_message          recipient=blocked has_written=yes        forbidden
 tweets.send_message          recipient=gone has_written=yes           forbidden
 tweets.use_draft             user_id=1 author_id=1                    allowed
 tweets.use_draft             user_id=2 author_id=1                    not_found
+tweets.pin_to_profile        is_in_group=no                           allowed
+tweets.pin_to_profile        is_in_group=yes                          invalid
+tweets.pin_in_group          is_leader=yes                            allowed
+tweets.pin_in_group          is_leader=no                             forbidden
 tweets.pin_tweet             user_id=1 author_id=1                    allowed
 tweets.pin_tweet             user_id=2 author_id=1                    forbidden
 tweets.vote_from_elsewhere   is_remote_poll=no shows_voters=no        allowed
@@ -286,6 +315,9 @@ media.use_upload             user_id=2 owner_id=1 state=ready         not_found
 media.use_upload             user_id=1 owner_id=1 state=removed       not_found
 grpc_services.post           is_confirmed=yes                         allowed
 grpc_services.post           is_confirmed=no                          forbidden
+grpc_services.write_in_group is_member=yes is_archived=no             allowed
+grpc_services.write_in_group is_member=yes is_archived=yes            forbidden
+grpc_services.write_in_group is_member=no is_archived=no              forbidden
 media.upload_file            is_banned=no                             allowed
 media.upload_file            is_banned=yes                            invalid
 media.edit_alt_text_in_direct_message    is_under_block=no                        allowed

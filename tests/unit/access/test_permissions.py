@@ -44,6 +44,7 @@ from notifications.models import Notification
 from notifications.services import refresh
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory, UserFactory
 from tests.support.features.drafts import body_of, later
+from tests.support.features.groups import make_group
 from tests.support.features.jobs import make_export, start_import
 from tests.support.features.notifications import add_request
 from tests.support.features.uploads import make_image, send_file
@@ -164,6 +165,7 @@ class Scenario:
         self.request_id = str(add_request(self.owner.id, self.tweet.id))
         self.filter = services.create_filter(user_id=self.owner.id, phrase="rain")
         self.list = services.create_list(user_id=self.owner.id, name="Friends")
+        self.team = make_group(self.owner)
         self.export = make_export(self.owner.id)
         self.picture = make_image(self.owner.id)
         self.avatar = make_image(self.owner.id, purpose="avatar")
@@ -249,6 +251,7 @@ class Scenario:
             "<draft_id>": str(self.draft.id),
             "<filter_id>": str(self.filter.id),
             "<list_id>": str(self.list.id),
+            "<group_id>": str(self.team.id),
             "<following_id>": str(self.friend.following_id),
             "<conversation_id>": str(chat_id_of([self.owner.id, self.friend.following_id])),
             "<notification_id>": str(self.notification.id),
@@ -305,6 +308,11 @@ class Scenario:
             "PATCH /users/me/filters/<filter_id>": {"phrase": "hail"},
             "POST /users/me/lists": {"name": "Family"},
             "PATCH /lists/<list_id>": {"name": "Family"},
+            "POST /users/me/groups": {"name": "Seniors"},
+            "PATCH /groups/<group_id>": {"name": "Seniors"},
+            "POST /groups/<group_id>/members": {"usernames": ["other"]},
+            "PATCH /groups/<group_id>/members/<name>": {"is_leader": True},
+            "PATCH /groups/<group_id>/membership": {"notifies": False},
             "POST /users/me/notifications/read-each": {"ids": [str(self.notification.id)]},
             "POST /users/me/notifications/read": {"up_to": str(self.notification.id)},
             "PATCH /users/me/notifications/policy": {"new_accounts": "hold"},

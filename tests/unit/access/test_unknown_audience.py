@@ -1,4 +1,4 @@
-"""A tweet whose visibility the table of audiences lacks reaches nobody.
+"""A tweet of an unknown group reaches nobody, because the table of audiences gives it no fact.
 
 Each test also runs with a post for followers, which shows that its paths can reach somebody.
 """
@@ -44,10 +44,9 @@ def store(alice: User, bob: User, carol: User, visibility: str, drain: Drain) ->
 
     def store() -> int:
         mentions = [Mention(user_id=carol.id, username="carol", start=0, end=6)]
+        audience = {"visibility": visibility, "group_id": 1 if visibility == "group" else None}
         with atomic("tweets"):
-            tweet = write(
-                alice, "@carol a secret", visibility=visibility, mentions=dump_mentions(mentions)
-            )
+            tweet = write(alice, "@carol a secret", mentions=dump_mentions(mentions), **audience)
             publish(tweet_created(tweet, mentions), service="tweets")
         drain()
         return tweet.id

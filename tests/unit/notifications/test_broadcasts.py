@@ -4,9 +4,7 @@ import re
 from datetime import UTC, datetime, timedelta
 from itertools import pairwise
 
-import pika
 import pytest
-from django.conf import settings as site
 from django.contrib.auth.models import Permission
 from django.core.management import call_command
 from django.db import connection
@@ -17,12 +15,12 @@ from accounts import services as accounts
 from accounts.models import Broadcast, QueuedMail, User
 from accounts.services.broadcasts import send_broadcasts
 from common.ids import new_ids
-from messaging.broker import aside_queue, broker, dead_queue
+from messaging.broker import broker
 from messaging.relay import relay_all
-from messaging.worker import workers
 from notifications.handlers import BROADCASTS, WORKER
 from notifications.models import MailSetting, Notification
 from tests.support.factories import PASSWORD, UserFactory
+from tests.support.features.broadcasts import club  # noqa: F401 fixture
 from tests.support.features.mailbox import deliver
 from tests.support.features.push import push_service  # noqa: F401 fixture
 from tests.support.features.tweets import write
@@ -30,22 +28,7 @@ from tests.support.visitors.third_party import app_of
 from tweets import services as tweets
 from tweets.models import Tweet
 
-
-@pytest.fixture(autouse=True)
-def _club(settings, empty_queues):
-    settings.MEMBERS_ONLY, settings.DEFAULT_FROM_EMAIL = True, "site@example.com"
-    settings.SITE_URL = "https://club.example"
-    worker = {"notifications.broadcasts": "notifications.handlers.BROADCASTS"}
-    settings.WORKERS = settings.WORKERS | worker
-    workers.cache_clear()
-    broker().declare([BROADCASTS])
-    yield
-    workers.cache_clear()
-    if site.RABBITMQ_URL:
-        with pika.BlockingConnection(pika.URLParameters(site.RABBITMQ_URL)) as rabbitmq:
-            for name in (str, aside_queue, dead_queue):
-                rabbitmq.channel().queue_delete(name(BROADCASTS.queue))
-        broker().close()
+pytestmark = pytest.mark.usefixtures("club")
 
 
 @pytest.fixture

@@ -54,6 +54,7 @@ def fill(route: str, author: User) -> str:
         "<int:request_id>": "1",
         "<str:names>": author.username,
         "<str:tag>": "bread",
+        "<slug:slug>": "juniors",
         "<slug:code>": "en",
         "<slug:topic>": "writing",
         "<str:action>": "like" if route.startswith("t/") else "follow",

@@ -19,11 +19,12 @@ from messaging.events import DraftFailureCleared
 from messaging.outbox import publish
 from tweets.models import Draft, DraftMedia, TweetMedia
 from tweets.rules import addressing
+from tweets.rules.groups import choose_group
 from tweets.rules.policies import misplaced_reply_policy
 from tweets.selectors.drafts import get_own_draft
 from tweets.services import threads
 from tweets.services.drafts import handles, references
-from tweets.services.drafts.audience import set_audience
+from tweets.services.drafts.audience import find_parent, set_audience
 from tweets.services.idempotency import RecordIds, create_once
 from tweets.services.posting import upload_in_use_error
 from tweets.services.threads import ThreadAudience
@@ -48,6 +49,7 @@ class DraftFields(TypedDict, total=False):
     visibility: str
     widest: str  # narrows the default visibility of a new draft
     recipient_ids: Sequence[int]  # empty for none
+    group_id: int | None
     scheduled_at: datetime | None
 
 
@@ -140,6 +142,7 @@ def prepare(draft: Draft, author: People | None = None) -> list[Tweet]:
         visibility="" if draft.widest_visibility or draft.recipient_ids else draft.visibility,
         widest=draft.widest_visibility or PUBLIC,
         recipient_ids=draft.recipient_ids or (),
+        group_id=draft.group_id,
     )
     tweets = threads.prepare(draft.user_id, draft.parts, audience, author)
     handles.check_owners(draft, tweets)
@@ -183,7 +186,13 @@ def _apply(draft: Draft, fields: DraftFields) -> None:
     draft.parts = fields.get("parts", draft.parts)
     draft.scheduled_at = fields.get("scheduled_at", draft.scheduled_at)
     reply_to = fields.get("reply_to", draft.reply_to)
-    visibility = fields.get("visibility")
+    visibility, parent = fields.get("visibility"), find_parent(reply_to, draft.user_id)
+    draft.group_id = _choose_group(draft, fields, parent)
+    if draft.group_id:
+        draft.reply_to, draft.recipient_ids = reply_to, None
+        draft.visibility = draft.widest = ""
+        return
+
     draft.recipient_ids = fields.get("recipient_ids", draft.recipient_ids) or None
     if draft.recipient_ids:
         addressing.check_recipient_list(
@@ -191,7 +200,21 @@ def _apply(draft: Draft, fields: DraftFields) -> None:
         )
         visibility = MENTIONED
     draft.widest = fields.get("widest", draft.widest)
-    set_audience(draft, visibility=visibility, reply_to=reply_to)
+    set_audience(draft, visibility=visibility, reply_to=reply_to, parent=parent)
+
+
+def _choose_group(draft: Draft, fields: DraftFields, parent: Tweet | None) -> int | None:
+    """Lets only an explicit choice take a draft out of its group, or a private draft into one."""
+    visibility, recipient_ids = fields.get("visibility"), fields.get("recipient_ids")
+    if not fields.get("group_id"):
+        visibility = fields.get("visibility", draft.visibility)
+        recipient_ids = fields.get("recipient_ids", draft.recipient_ids)
+    return choose_group(
+        fields.get("group_id", None if visibility or recipient_ids else draft.group_id),
+        parent=parent,
+        has_visibility=bool(visibility),
+        has_recipients=bool(recipient_ids),
+    )
 
 
 def _check_time(moment: datetime | None) -> None:

@@ -4,7 +4,8 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 
 from accounts import members_only_mark
-from accounts.models import User
+from accounts.models import MemberGroup, User
+from accounts.services.groups import close_open_groups
 from tweets.models import Tweet
 from upkeep.backups.reporting import describe_count
 from upkeep.program import COMMANDS, mention
@@ -28,10 +29,16 @@ class Command(BaseCommand):
             f"Anybody on the web will be able to read "
             f"{describe_count(User.objects.active().local().count(), 'account')} and up to "
             f"{describe_count(tweets.count(), 'tweet')} that were meant for members. "
-            "Tweets for followers and direct messages stay private."
+            "Tweets for followers, direct messages and the tweets of groups stay private."
         )
+        if num_open := MemberGroup.objects.filter(is_closed=False).count():
+            self.stdout.write(
+                f"This closes {describe_count(num_open, 'open group')} for good, because anybody "
+                "who registers could read an open group. Leaders can still add members."
+            )
         if not (yes or _confirm()):
             raise CommandError("nothing was changed: type `publish`, or add --yes")
+        close_open_groups()
         members_only_mark.clear()
         self.stdout.write(
             "To open the site, remove MEMBERS_ONLY and restart all processes"

@@ -1,4 +1,13 @@
 // The composer's menu of audiences. Its buttons stand for the options of the form's select. app.js closes it.
+import { gettext } from "./i18n.js";
+
+// A text for a group that is no longer offered must not get the default audience. The server refuses this value.
+export function askForAudience(form) {
+  const label = gettext("Choose who can see it");
+  form.elements.visibility.add(new Option(label, "choose", false, true));
+  form.querySelector(".audiences b").textContent = label;
+}
+
 export function showAudience(form) {
   form.querySelectorAll(".audiences button").forEach((button, index) => {
     const isChosen = index === form.elements.visibility.selectedIndex;

@@ -1,5 +1,5 @@
 import { listAttachments, restoreAttachments, startAttaching, startDropping, uploadsOf } from "./attachments.js";
-import { showAudience, startAudience } from "./audience.js";
+import { askForAudience, showAudience, startAudience } from "./audience.js";
 import { closeDialog } from "./dialog.js";
 import { dropAutosave, hasAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
 import { startErrors } from "./composer_errors.js";
@@ -39,6 +39,7 @@ function restoreForm(form, key) {
     if (!field) continue; // a reply has no reply policy
     const isOffered = !field.options || [...field.options].some(({ value }) => value === autosave[name]);
     if (name in autosave && isOffered) field.value = autosave[name];
+    else if (name === "visibility" && /^(group:|choose)/.test(autosave.visibility)) askForAudience(form);
   }
   // The user may have typed before this module ran.
   if (value !== defaultValue && !autosave.content.startsWith(value)) textarea.value += `\n${value}`;
@@ -65,7 +66,8 @@ function showPostedTweet(form, xhr) {
   if (location.pathname === "/compose") return location.assign(url); // this page has only the form
   if (form.elements.reply) import("./new_replies.js").then(({ showOwnReply }) => showOwnReply(card), () => {});
   if (url.startsWith("/messages/")) return toast(gettext("Sent"), { link: url, label: gettext("Open the chat") });
-  if (!form.elements.reply && document.querySelector("[data-live]")?.dataset.live === "home") {
+  const { live, group } = document.querySelector("[data-live]")?.dataset ?? {};
+  if (!form.elements.reply && live === "home" && (!group || group === form.elements.group?.value)) {
     document.querySelector("#feed > .empty")?.remove();
     // The page may show the tweet already, if an earlier response was lost.
     if (!document.getElementById(`t${url.split("/").pop()}`)) window.htmx.swap("#feed", card, { swapStyle: "afterbegin" });
@@ -117,7 +119,7 @@ function updateDirection(form) {
 function setLabel(form, label) {
   const button = form.querySelector("button:not([type])");
   button.dataset.label ||= button.textContent;
-  button.textContent = label || (isMessage(form) && button.dataset.messageLabel) || button.dataset.label;
+  button.textContent = label || (isMessage(form) && button.dataset.messageLabel) || form.elements.visibility?.selectedOptions[0]?.dataset.label || button.dataset.label;
   const heading = form.parentElement?.querySelector(".bar [data-label]");
   if (heading) heading.textContent = isMessage(form) ? heading.dataset.messageLabel : heading.dataset.label;
   showAudience(form);

@@ -46,10 +46,12 @@ export function onTweet(tweet, to) {
   const { visitor } = document.body.dataset;
   const isForPage = isForTopics(to) || to.includes(`tweet:${tweet.parent_id}`);
   if (tweet.reposted_by?.username === visitor || !isForPage) return;
+  const group = document.querySelector("[data-group]")?.dataset.group;
+  if (group && group !== tweet.group_id) return;
   const isRepeat = tweet.repeats && !tweet.parent_id; // Home may have left a reply out
   if ((tweet.side_talk || isRepeat) && topic() === "home") return;
-  const groupId = topic() === "home" && !tweet.entry_id && tweet.parent_id; // Home shows only a few replies to a post
-  const add = () => newItems.add("tweet", tweet.entry_id || tweet.id, groupId || tweet.id);
+  const parentId = topic() === "home" && !tweet.entry_id && tweet.parent_id; // Home shows only a few replies to a post
+  const add = () => newItems.add("tweet", tweet.entry_id || tweet.id, parentId || tweet.id);
   if (tweet.author?.username !== visitor) add();
   else setTimeout(add, OWN_TWEET_DELAY_MS);
 }

@@ -1,4 +1,4 @@
-"""Extends Django's group admin to withdraw the invitations of staff who lose a permission."""
+"""Shows Django's groups as roles, and withdraws the invitations of staff who lose a permission."""
 
 import re
 from typing import Any
@@ -25,13 +25,16 @@ _RIGHTS = {
 }
 
 admin.site.unregister(Group)
+# A proxy model would need permissions of its own. Members know `MemberGroup` as groups.
+Group._meta.verbose_name = gettext_lazy("role")
+Group._meta.verbose_name_plural = gettext_lazy("roles")
 
 
 @admin.register(Group)
-class GroupAdmin(auth_admin.GroupAdmin):
+class RoleAdmin(auth_admin.GroupAdmin):
     list_display = ("shown_name",)
 
-    @admin.display(description=gettext_lazy("Group"))
+    @admin.display(description=gettext_lazy("Role"))
     def shown_name(self, group: Group) -> str:
         return _("Moderators") if group.name == MODERATORS_GROUP else group.name
 
