@@ -6,6 +6,7 @@ from django.contrib import messages
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from accounts import operations as accounts
 from common.errors import Forbidden
@@ -115,7 +116,7 @@ def _mark_read(group: Group, page: GroupFeedPage) -> None:
 
 
 def _build_top(request: Request, group: Group, page: GroupFeedPage) -> Json:
-    pins = render_cards(page.get("pinned", ()), viewer_id=request.viewer_id, label=_("Pinned"))
+    pins = render_cards(page.get("pinned", ()), viewer_id=request.viewer_id, label=pgettext("post", "Pinned"))
     context = {"group": group, "pins": pins, "pen_group_id": group["id"]}
     if group["role"] and not group["is_archived"]:
         context |= composer_context(request, groups=[group], group_id=group["id"])
