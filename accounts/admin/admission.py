@@ -26,7 +26,7 @@ from django.utils.translation import (
 
 from accounts import permissions, services
 from accounts.admin.adding import AddOnceAdmin
-from accounts.models import Application, Invitation, RefusedDomain, User
+from accounts.models import Application, Invitation, MemberGroup, RefusedDomain, User
 from accounts.selectors.groups import select_managed
 from accounts.selectors.invitations import is_open, is_unauthorized
 from accounts.selectors.waiting import APPROVE_PERMISSION
@@ -182,9 +182,17 @@ class InvitationAdmin(AddOnceAdmin, AdmissionAdmin):
         # Another moderator could enter a closed group with the link and a second account.
         named_groups = Invitation.groups.through.objects.filter(invitation_id=OuterRef("id"))
         of_others = named_groups.exclude(invitation__created_by=str(request.user))
-        return invitations.annotate(
+        return invitations.prefetch_related("groups").annotate(
             is_unauthorized=is_unauthorized(), is_withheld=Exists(of_others)
         )
+
+    def get_list_display(self, request: HttpRequest) -> Any:
+        columns = self.list_display
+        return (*columns, "group_names") if MemberGroup.objects.exists() else columns
+
+    @admin.display(description=gettext_lazy("Groups"))
+    def group_names(self, invitation: Invitation) -> str:
+        return ", ".join(sorted(group.name for group in invitation.groups.all()))
 
     def get_fields(self, request: HttpRequest, obj: Invitation | None = None) -> Any:
         manages_groups = select_managed(cast(User, request.user)).exists()

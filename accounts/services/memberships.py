@@ -79,17 +79,27 @@ def add_members(*, group_id: int, user_id: int, usernames: Sequence[str]) -> int
 
 
 def remove_member(*, group_id: int, user_id: int, target_id: int) -> None:
-    """Removes a member or a leader. Idempotent."""
+    """Removes a member or a leader. Idempotent.
+
+    The invitation that admitted them loses the group, or they could return with a new account.
+    """
     with locked_group(group_id, user_id) as access:
         access.check_may_manage()
         remove(Membership.objects.filter(group_id=group_id, user_id=target_id))
+        invitation_ids = User.objects.filter(id=target_id).values("invitation_id")
+        Invitation.groups.through.objects.filter(
+            membergroup_id=group_id, invitation_id__in=invitation_ids
+        ).delete()
 
 
 def set_leader(*, group_id: int, user_id: int, target_id: int, is_leader: bool) -> None:
     with locked_group(group_id, user_id) as access:
         access.check_may_manage()
         membership = Membership.objects.filter(group_id=group_id, user_id=target_id)
-        if not membership.update(is_leader=is_leader):
+        # A leader stays when their log-in at the provider expires.
+        if not membership.update(
+            is_leader=is_leader, **({"is_from_claim": False} if is_leader else {})
+        ):
             raise no_such("member")
 
 
@@ -135,6 +145,14 @@ def admit_invited(user: User, invitation: Invitation) -> None:
     for group in select_managed(maker).filter(id__in=group_ids):
         if _try_to_admit(group, user):
             _log_additions(get_access(group.id, user_id=maker.id), [user.id])
+
+
+def expire_claims(user: User) -> None:
+    """Ends the memberships that claims began, until the locked user logs in again.
+
+    Those in archived groups stay, because that log-in could end them, but not restore them.
+    """
+    remove(Membership.objects.filter(user_id=user.id, is_from_claim=True, group__archived_at=None))
 
 
 def follow_claims(user: User, claims: Collection[str]) -> None:

@@ -17,6 +17,7 @@ from benchmarks import baseline_urls
 from benchmarks.everyday import calls
 from benchmarks.everyday.community import Community
 from benchmarks.everyday.installation import Installation, choose_database_url, install
+from benchmarks.everyday.teams import Teams
 from benchmarks.harness import Comparison, Criterion, Row
 from benchmarks.http_load import Connection, request
 from benchmarks.samples import CheckFailed, Sample
@@ -25,6 +26,8 @@ from benchmarks.testbed import BASELINE_SETTINGS, Testbed
 
 _READS_PER_ROUND, _WRITES_PER_ROUND = 96, 12
 _LANGUAGES = ("en", "de", "fr", "es")
+
+_OpenPage = Callable[[Teams, int], calls.Exchange]
 
 
 class _Site(NamedTuple):
@@ -62,6 +65,26 @@ def prepare_memory(testbed: Testbed) -> Comparison:
             if client.get(path, headers=headers).headers.get("Content-Language") != language:
                 raise CheckFailed(f"{path} is not in the language {language}")
     return Comparison(ours=lambda: Sample(site.installation.process.read_memory() / 1e6))
+
+
+def prepare_groups(ours: _OpenPage, baseline: _OpenPage, testbed: Testbed) -> Comparison:
+    installation, teams = testbed.share(_start).installation, testbed.share(_add_groups)
+
+    def measure(open_page: _OpenPage) -> Sample:
+        exchanges = [open_page(teams, turn) for turn in range(_READS_PER_ROUND)]
+        return _measure(testbed, installation.url, exchanges)
+
+    return Comparison(
+        ours=partial(measure, ours),
+        baseline=partial(measure, baseline),
+        pid=installation.process.pid,
+    )
+
+
+def _add_groups(testbed: Testbed) -> Teams:
+    site = testbed.share(_start)
+    with httpx.Client(base_url=site.installation.url, timeout=60, trust_env=False) as client:
+        return Teams(site.installation, site.community, client)
 
 
 def _start(testbed: Testbed) -> _Site:
@@ -139,5 +162,28 @@ ROWS = [
         prepare=prepare_memory,
         rounds=1,
         warm_up=False,
+    ),
+    # These rows come last, because they add groups to the site.
+    *(
+        Row(
+            name=f"everyday.{name}",
+            quantity="CPU on one server with 50 groups",
+            baseline=description,
+            unit="ms",
+            criterion=Criterion.MAX_RATIO,
+            gate=None,
+            goal=goal,
+            prepare=partial(prepare_groups, ours, baseline),
+        )
+        for name, ours, goal, baseline, description in (
+            (
+                "groups_home",
+                Teams.open_home,
+                1.2,
+                Teams.open_home_without_groups,
+                "Home in no group",
+            ),
+            ("group_page", Teams.open_group, 1.0, Teams.open_list, "the page of a list"),
+        )
     ),
 ]

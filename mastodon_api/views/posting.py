@@ -22,7 +22,7 @@ from hydration.shapes import Json
 from mastodon_api.endpoints import Call, InvalidWithDetails, endpoint
 from mastodon_api.entities.accounts import OUR_VISIBILITIES
 from mastodon_api.entities.statuses import Status
-from mastodon_api.groups import source_of, split_group, strip_from_edit
+from mastodon_api.groups import choose_group, source_of, strip_from_edit
 from mastodon_api.names import OUR_QUOTE_POLICIES, fetch_mentioned, find_unknown, find_user_ids
 from mastodon_api.params import Params, without_none
 from mastodon_api.presentation import get_accounts, get_tweet, serialize_tweet
@@ -50,13 +50,10 @@ def post(call: Call) -> Status | ScheduledStatus:
     fields |= _read_texts(call, needs_text=not attachments) | without_none(
         poll=_read_poll(params.nested("poll"))
     )
-    group_id, fields["content"] = split_group(fields["content"])
-    if chosen_visibility == MENTIONED:
-        if group_id:
-            raise Invalid.of_field("visibility", "cannot be direct in a status for a group")
-        if parent and "group_id" in parent:  # a thread lies wholly in one group
-            parent_id = parent = None
-    group_id = group_id or (parent.get("group_id") if parent else None)
+    is_direct = chosen_visibility == MENTIONED
+    if is_direct and parent and "group_id" in parent:  # a thread lies wholly in one group
+        parent_id = parent = None
+    group_id, fields["content"] = choose_group(fields, parent, is_direct=is_direct)
     if group_id:
         visibility = GROUP
     else:

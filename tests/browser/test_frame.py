@@ -31,7 +31,7 @@ def test_a_phones_navigation_has_labels(open_browser: OpenBrowser, width: int) -
     house = page.locator(".side .i.home")
     filled = style(house, "maskImage")
 
-    expect(labels).to_have_text(["Home", "Explore", "Notifications", "Messages", "Profile", "More"])
+    expect(labels).to_have_text(["Home", "Explore", "Notifications", "Messages", "More"])
     assert min(edges(labels, "width")) > 20
     lefts, rights = edges(labels, "left"), edges(labels, "right")
     assert all(right < left for right, left in zip(rights, [*lefts[1:], width], strict=True))

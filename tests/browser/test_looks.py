@@ -104,14 +104,14 @@ def test_each_paragraph_has_its_own_direction(open_browser: OpenBrowser) -> None
 def test_a_phone_has_the_further_pages_under_more(open_browser: OpenBrowser) -> None:
     page = open_browser(viewport={"width": 360, "height": 740}).log_in("alice").page
     bar = page.get_by_role("navigation", name="Main")
-    expect(bar.get_by_role("link")).to_have_count(6)
-    for name in ("Home", "Explore", "Post", "Notifications", "Messages", "Profile"):
+    expect(bar.get_by_role("link")).to_have_count(5)
+    for name in ("Home", "Explore", "Post", "Notifications", "Messages"):
         expect(bar.get_by_role("link", name=name)).to_be_in_viewport(ratio=1)
     expect(bar.get_by_role("link", name="Lists")).to_have_count(0)
 
     bar.locator("summary").click()
 
-    for name in ("Lists", "Bookmarks", "Drafts", "Settings", "Help", "About"):
+    for name in ("Profile", "Groups", "Lists", "Bookmarks", "Drafts", "Settings", "Help", "About"):
         expect(bar.get_by_role("link", name=name)).to_be_in_viewport(ratio=1)
     bar.get_by_role("button", name="Log out").click()
     expect(bar.get_by_role("link", name="Log in")).to_be_visible()

@@ -27,12 +27,13 @@ def test_the_bar_shows_unread_messages(open_browser: OpenBrowser) -> None:
     assert dot.bounding_box()["width"] < 20
 
 
-def test_messages_and_the_profile_take_one_press(open_browser: OpenBrowser) -> None:
+def test_messages_take_one_press_and_the_profile_two(open_browser: OpenBrowser) -> None:
     visitor = open_browser(viewport=PHONE, java_script_enabled=False).register().explore()
     bar = visitor.page.get_by_role("navigation", name="Main")
 
     bar.get_by_role("link", name="Messages").click()
     expect(visitor.page).to_have_url("/messages")
+    bar.locator("summary").click()
     bar.get_by_role("link", name="Profile").click()
     expect(visitor.page).to_have_url(f"/@{visitor.username}")
 

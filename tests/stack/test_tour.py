@@ -80,6 +80,7 @@ async def test_each_feature_works_by_the_api_and_on_its_pages(stack: Stack) -> N
             for use in (vote, write_later, mute_in_a_list, send_a_message, move_data):
                 group.create_task(use(alice, bob))
             group.create_task(moderate(stack, alice, bob))
+        await meet_in_a_group(stack, alice, bob)
         await confirm_email(stack, alice)
 
 
@@ -189,6 +190,28 @@ async def moderate(stack: Stack, alice: Visitor, bob: Visitor) -> None:
     [action] = (await bob.get("/users/me/moderation"))["actions"]
     await bob.post(f"/users/me/moderation/{action['id']}/answer", text="It was a joke.")
     assert "No advertising." in await bob.read("/settings/moderation")
+
+
+async def meet_in_a_group(stack: Stack, alice: Visitor, bob: Visitor) -> None:
+    accounts = database_url(name_databases(stack.topology, NAME)["accounts"])
+    appoint = "UPDATE accounts_user SET is_staff = %(on)s, is_superuser = %(on)s WHERE id = %(id)s"
+    with closing(psycopg2.connect(accounts)) as connection:
+        connection.autocommit = True
+        connection.cursor().execute(appoint, {"on": True, "id": alice.id})
+        group = (await alice.post("/users/me/groups", name=unique_word()))["group"]
+        connection.cursor().execute(appoint, {"on": False, "id": alice.id})
+    path, word = f"/groups/{group['id']}", unique_word()
+    await alice.post(f"{path}/members", usernames=[bob.name])
+    id = await alice.tweet(word, group_id=group["id"])
+    await alice.post(f"{path}/pins/{id}")
+
+    for route in ("/feed", f"/search?q={word}", "/users/me/notifications", f"{path}/feed"):
+        await bob.get(route, until=lambda page: id in str(page))
+    assert word in await bob.read(f"/g/{group['slug']}")
+    assert group["name"] in await bob.read("/home")
+    expect(204, await alice.api.delete(f"{path}/members/{bob.name}"))
+    expect(404, await bob.api.get(f"/tweet/{id}"))
+    expect(403, await bob.api.get(f"{path}/feed"))
 
 
 async def confirm_email(stack: Stack, alice: Visitor) -> None:

@@ -85,6 +85,8 @@ def edit(request: Request, slug: str) -> HttpResponse:
 @signed_in
 def delete(request: Request, slug: str) -> HttpResponse:
     group = get_group(slug)
+    if not (group["may_manage"] or request.POST):
+        return redirect(group_url(group))
 
     def save() -> HttpResponse:
         accounts.delete_group(group["id"])

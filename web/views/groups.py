@@ -116,8 +116,10 @@ def _mark_read(group: Group, page: GroupFeedPage) -> None:
 
 
 def _build_top(request: Request, group: Group, page: GroupFeedPage) -> Json:
-    pins = render_cards(page.get("pinned", ()), viewer_id=request.viewer_id, label=pgettext("post", "Pinned"))
-    context = {"group": group, "pins": pins, "pen_group_id": group["id"]}
+    pins = render_cards(
+        page.get("pinned", ()), viewer_id=request.viewer_id, label=pgettext("post", "Pinned")
+    )
+    context = {"group": group, "pins": pins, "has_posts": bool(page.get("newest_id"))}
     if group["role"] and not group["is_archived"]:
         context |= composer_context(request, groups=[group], group_id=group["id"])
     return context

@@ -17,7 +17,7 @@ from accounts.selectors.roles import MEMBER, MODERATOR
 from accounts.services.admission import withdraw_unauthorized_invitations
 from accounts.services.auth.revocations import end_all_sessions
 from accounts.services.mailing import warn_owner
-from accounts.services.memberships import follow_claims
+from accounts.services.memberships import expire_claims, follow_claims
 from accounts.services.moderation_log import publish_log_entry
 from common.database.transactions import atomic, lock
 from common.errors import Conflict, Unauthenticated
@@ -145,7 +145,7 @@ def _renew(user: User, identity: Identity, claims: Claims) -> None:
 def _expire(user: User, identity: Identity) -> None:
     _take_back_role(user, identity)
     end_all_sessions(user)
-    follow_claims(user, ())
+    expire_claims(user)
     identity.is_expired = True
     identity.save()
 

@@ -187,3 +187,20 @@ def test_an_invitation_adds_people_to_groups_that_its_maker_manages(
     assert list_members(own_group) == (["dora", "mona"] if still_leads else [])
     (other := Client()).force_login(make_moderator("other"))
     assert code not in other.get("/admin/accounts/invitation/").text
+
+
+def test_a_removed_member_cannot_return_by_their_invitation(
+    group: MemberGroup, leader: Person, root: Person, settings: Settings
+) -> None:
+    settings.REGISTRATION = "closed"
+    invitation = Invitation.objects.create(created_by="root", max_uses=5)
+    invitation.groups.add(group)
+
+    def register(name: str) -> list[str]:
+        body = RegistrationFactory(username=name) | {"invitation": invitation.code}
+        assert Client().post("/users/register", body, "application/json").status_code == 200
+        return list_members(group)
+
+    assert register("paul") == ["alice", "bob", "paul"]
+    leader.client.delete(f"/groups/{group.id}/members/paul")
+    assert register("paul2") == ["alice", "bob"]

@@ -35,7 +35,7 @@ def test_a_public_reply_and_its_redraft_stay_inside(
 def test_editing_and_scheduling_keep_the_word_out_of_the_text(
     app: AppClient, juniors: MemberGroup
 ) -> None:
-    path = f"statuses/{app.post('statuses', status='!Juniors At six')['id']}"
+    path = f"statuses/{app.post('statuses', status='\u200f!Juniors At six')['id']}"
 
     app.put(path, status=app.get(f"{path}/source")["text"] + " sharp")
     scheduled = app.post("statuses", status="!juniors At ten", scheduled_at=later(days=1))
@@ -46,7 +46,14 @@ def test_editing_and_scheduling_keep_the_word_out_of_the_text(
 
 @pytest.mark.parametrize(
     ("text", "visibility"),
-    [("!junoirs At six", "public"), ("!other At six", "public"), ("!juniors At six", "direct")],
+    [
+        ("!junoirs At six", "public"),
+        ("!other At six", "public"),
+        ("!juniors At six", "direct"),
+        ("! juniors At six", "public"),
+        ("@alice !juniors At six", "public"),
+        ("At six !Juniors", "private"),
+    ],
 )
 def test_a_mistake_publishes_nothing(
     app: AppClient, juniors: MemberGroup, leader: Person, text: str, visibility: str
@@ -55,6 +62,10 @@ def test_a_mistake_publishes_nothing(
 
     assert app.refusal("POST", "statuses", status=text, visibility=visibility)[0] == 422
     assert posted() == []
+
+
+def test_an_exclamation_before_a_groups_name_is_text(app: AppClient, juniors: MemberGroup) -> None:
+    assert app.post("statuses", status="We won! Juniors too")["visibility"] == "public"
 
 
 def test_a_site_without_groups_takes_the_word_as_text(app: AppClient) -> None:

@@ -114,3 +114,27 @@ def test_an_old_page_does_not_take_a_draft_out_of_its_group(
 
 def test_the_search_field_stays_in_the_group(browser: Client, juniors: MemberGroup) -> None:
     assert browser.get("/g/juniors?q=boat")["Location"] == "/explore?q=group%3Ajuniors+boat"
+
+
+def test_an_edit_after_a_removal_keeps_its_text(
+    browser: Client, juniors: MemberGroup, member: Person
+) -> None:
+    page = browser.get(f"/@bob/{post_to(juniors, member)}/edit")
+    remove(juniors, member)
+
+    page = submit(page, content="Training is at seven")
+
+    assert (page.status_code, posted()) == (404, ["Training is at six"])
+    assert "Training is at seven</textarea>" in page.text
+
+
+@pytest.mark.parametrize("path", ["", "/members"])
+def test_each_page_has_the_description_and_a_pen_for_the_group(
+    browser: Client, juniors: MemberGroup, path: str
+) -> None:
+    MemberGroup.objects.update(description="<b>Times</b>: https://example.com/plan")
+
+    page = browser.get(f"/g/juniors{path}").text
+
+    assert "&lt;b&gt;Times" in page
+    assert f'href="/compose?group={juniors.id}"' in page
