@@ -150,7 +150,9 @@ class FeedPage(BoundedPage):
     offset: NotRequired[int]
 
 
-class GroupFeedPage(FeedPage):
+class GroupFeedPage(BoundedPage):
+    tweets: list[Tweet]
+    conversations: NotRequired[list[FeedConversation]]
     pinned: NotRequired[list[Tweet]]
     newest_id: NotRequired[str | None]
 

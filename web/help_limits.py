@@ -20,7 +20,6 @@ LIMITS: dict[str, int] = {
     "confirmation_minutes": periods.CONFIRMATION_LIFETIME // _MINUTE,
     "deletion_delay_hours": periods.AUTO_DELETION_DELAY // _HOUR,
     "deletion_retry_days": periods.DURABLE_DELIVERY_LIFETIME // _DAY,
-    "group_additions": counts.MAX_GROUP_ADDITIONS,
     "group_members": counts.MAX_GROUP_MEMBERS,
     "group_notices": counts.MAX_BROADCASTS_PER_DAY,
     "link_length": length.LINK_WEIGHT,

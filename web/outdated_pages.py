@@ -25,7 +25,7 @@ from web.visitors import Request
 TEXT_FIELD_PATTERN = re.compile(
     r"content(_warning)?|to_names|(poll|alt)_[0-9]+|media_alt|text|reason|note|phrase|folder"
     r"|(user|display_)?name|bio|location|website|field_(name|value)|email|(old_|new_)?account|domain"
-    r"|time|zone|after_days|keep_from_likes"
+    r"|time|zone|after_days|keep_from_likes|description|slug|claim|usernames"
 )
 _OUTDATED_STATUS = 412
 _MAX_FLASHED_BYTES = 1500  # the cookie of flash messages holds 2 kB

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterator
 from typing import Any, NamedTuple
 
-from django.db.models import Count, Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 
 from accounts import permissions
 from accounts.models import MemberGroup, Membership, User
@@ -35,6 +35,13 @@ _OWN_SQL = """
 SELECT own.id, slug, name, is_closed, archived_at IS NOT NULL, is_leader, read_up_to
 FROM accounts_membership JOIN accounts_membergroup own ON own.id = group_id
 WHERE user_id = %(user_id)s
+"""
+_COUNTS_SQL = f"""
+SELECT group_id, count(*) FROM accounts_membership WHERE group_id {IN_IDS} GROUP BY group_id
+"""  # noqa: S608 no user input
+_LEADERS_SQL = """
+SELECT user_id FROM accounts_membership WHERE group_id = %(group_id)s AND is_leader
+ORDER BY id LIMIT %(limit)s
 """
 
 
@@ -140,14 +147,13 @@ def get_member_ids(group_ids: Collection[int], *, with_bell: bool = False) -> di
 
 def count_members(group_ids: Collection[int]) -> dict[int, int]:
     """Returns the number of members by group, with suspended ones. Empty groups are left out."""
-    rows = Membership.objects.filter(group_id__in=group_ids)
-    return dict(rows.values_list("group_id").annotate(Count("id")))
+    return dict(fetch("accounts", _COUNTS_SQL, ids=list(group_ids)))
 
 
 def list_leader_ids(group_id: int) -> list[int]:
     """Returns the first leaders, as many as one chat can have."""
-    leaders = Membership.objects.filter(group_id=group_id, is_leader=True).order_by("id")
-    return list(leaders.values_list("user_id", flat=True)[:MAX_RECIPIENTS])
+    rows = fetch("accounts", _LEADERS_SQL, group_id=group_id, limit=MAX_RECIPIENTS)
+    return [id for (id,) in rows]
 
 
 def list_members(

@@ -67,6 +67,7 @@ NOT_IMPORTED = {
     "votes": gettext_noop("votes in polls are not imported"),
     "followers": gettext_noop("followers are not imported"),
     "follow_requests": gettext_noop("follow requests are not imported"),
+    "groups": gettext_noop("memberships in groups are not imported"),
     "muted_threads": gettext_noop("muted threads are not imported"),
     "muted_chats": gettext_noop("muted chats are not imported"),
     "auto_deletion": gettext_noop("the settings for automatic deletion are not imported"),

@@ -24,7 +24,7 @@ class Teams:
         self.players, self.others = community.members[::2], community.members[1::2]
         founder = self.others.pop()
         installation.database.execute(
-            f"UPDATE accounts_user SET is_staff = true, is_superuser = true WHERE id = {founder.id}"  # noqa: S608 our own id
+            f"UPDATE accounts_user SET is_staff = true, is_superuser = true WHERE id = {founder.id}"
         )
         groups = [
             self._post(founder, "/users/me/groups", name=f"Team {number}")["group"]

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from grpc_services.clients import accounts, tweets
 from grpc_services.clients.calls import MAX_IDS
+from grpc_services.clients.tweets import Reaction
 from grpc_services.domain.constants import GroupRole
 from grpc_services.rpcs import rpc
 
@@ -73,5 +74,5 @@ def find_unread(positions: dict[int, int], *, user_id: int) -> set[int]:
 
 
 @rpc(tweets.SERVICE, idempotent=True, batch=MAX_IDS)
-def find_group_ids(tweet_ids: Collection[int]) -> dict[int, int]:
-    """Returns the group of each of the tweets that is in one."""
+def find_likes(likes: Collection[Reaction]) -> dict[Reaction, int | None]:
+    """Returns the likes that exist, each with its tweet's group."""

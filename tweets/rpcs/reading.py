@@ -44,7 +44,7 @@ from tweets.text.links import get_links
 
 drafts.find_drafted_media.implement(draft_selectors.find_drafted_media)
 drafts.find_failed.implement(draft_selectors.find_failed)
-groups.find_group_ids.implement(group_selectors.find_group_ids)
+groups.find_likes.implement(group_selectors.find_likes)
 groups.find_unread.implement(group_selectors.find_unread)
 groups.list_pinned_ids.implement(group_selectors.list_pinned_ids)
 groups.list_post_ids.implement(group_selectors.list_post_ids)

@@ -3,9 +3,11 @@
 from collections.abc import Collection
 
 from common.database.index_order import newest_of
-from common.database.queries import IN_IDS, fetch
+from common.database.queries import SELECT_IDS, fetch
+from common.database.single_rows import execute_prepared
 from common.database.transactions import execute, execute_with_values
 from common.ids import MAX_ID
+from grpc_services.clients.tweets import Reaction
 from tweets.models import Tweet
 from tweets.models.tweets import IN_GROUP
 from tweets.selectors.unions import select_newest
@@ -14,7 +16,17 @@ _PINNED_SQL = """
 SELECT id FROM tweets_tweet WHERE group_id = %(group_id)s AND pinned_in_group_at IS NOT NULL
 ORDER BY pinned_in_group_at DESC
 """
-# `common.database.index_order` explains the BETWEEN.
+# `common.database.index_order` explains the subqueries for values, and the BETWEEN.
+_POSTS_SQL = """
+SELECT id FROM tweets_tweet WHERE group_id = (SELECT %(group_id)s) AND id < %(before_id)s
+ORDER BY id DESC LIMIT (SELECT %(limit)s)
+"""
+_NEWEST_SQL = f"""
+WITH asked (group_id) AS ({SELECT_IDS})
+SELECT asked.group_id, id, user_id FROM asked JOIN tweets_tweet ON id = (
+    SELECT id FROM tweets_tweet WHERE group_id = asked.group_id ORDER BY id DESC LIMIT 1
+)
+"""  # noqa: S608 no user input
 _UNREAD_SQL = """
 WITH asked (group_id, read_up_to, user_id) AS ({rows})
 SELECT group_id FROM asked WHERE (
@@ -24,12 +36,21 @@ SELECT group_id FROM asked WHERE (
     ORDER BY group_id, id DESC LIMIT 1
 ) IS NOT NULL
 """
-_GROUP_IDS_SQL = f"SELECT id, group_id FROM tweets_tweet WHERE id {IN_IDS}"  # noqa: S608 no user input
+_LIKES_SQL = """
+WITH asked (tweet_id, user_id) AS ({rows})
+SELECT tweet_id, user_id, (SELECT group_id FROM tweets_tweet WHERE id = asked.tweet_id)
+FROM asked WHERE (
+    SELECT true FROM tweets_like WHERE tweet_id = asked.tweet_id AND user_id = asked.user_id
+)
+"""
 
 
 def list_post_ids(group_ids: Collection[int], *, before_id: int | None, limit: int) -> list[int]:
     if not group_ids:
         return []
+    if len(group_ids) == 1:  # a group's page
+        values = {"group_id": min(group_ids), "before_id": before_id or MAX_ID, "limit": limit}
+        return [id for (id,) in fetch("tweets", _POSTS_SQL, **values)]
     posts = Tweet.objects.filter(IN_GROUP, id__lt=before_id or MAX_ID)
     querysets = (newest_of(posts, "group_id", id) for id in group_ids)
     return [id for (id,) in execute("tweets", *select_newest(querysets, "id", limit))]
@@ -40,10 +61,17 @@ def list_pinned_ids(group_id: int) -> list[int]:
 
 
 def find_unread(positions: dict[int, int], *, user_id: int) -> set[int]:
-    rows = [(group_id, position, user_id) for group_id, position in positions.items()]
-    return {id for (id,) in execute_with_values("tweets", _UNREAD_SQL, rows)}
+    """Needs one prepared statement, unless the user has written an unread group's newest post."""
+    authors = {
+        group_id: author_id
+        for group_id, id, author_id in fetch("tweets", _NEWEST_SQL, ids=list(positions))
+        if id > positions[group_id]
+    }
+    rows = [(id, positions[id], user_id) for id in authors if authors[id] == user_id]
+    below_own = execute_with_values("tweets", _UNREAD_SQL, rows) if rows else ()
+    return {id for id in authors if authors[id] != user_id}.union(id for (id,) in below_own)
 
 
-def find_group_ids(tweet_ids: Collection[int]) -> dict[int, int]:
-    rows = fetch("tweets", _GROUP_IDS_SQL, ids=list(tweet_ids))
-    return {id: group_id for id, group_id in rows if group_id}
+def find_likes(likes: Collection[Reaction]) -> dict[Reaction, int | None]:
+    rows = execute_prepared("tweets", _LIKES_SQL, likes)
+    return {(tweet_id, user_id): group_id for tweet_id, user_id, group_id in rows}

@@ -5,7 +5,7 @@ from functools import partial
 
 from django.db import connections
 
-from upkeep.doctor.administrators import check_administrators
+from upkeep.doctor.administrators import check_administrators, check_group_leaders
 from upkeep.doctor.backups import check_backups
 from upkeep.doctor.clock import check_future_posts
 from upkeep.doctor.configuration import check_restore, check_secrets, check_settings, check_workers
@@ -57,6 +57,7 @@ def run_checks() -> Iterator[Finding]:
         "clock": check_future_posts,
         "members only": check_members_only,
         "administrator": check_administrators,
+        "groups": check_group_leaders,
         "second factor": check_factors,
         "single sign-on": check_single_sign_on,
         "mail": check_mail,

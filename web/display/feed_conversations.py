@@ -8,14 +8,14 @@ from markupsafe import Markup, escape
 
 from common.languages import current_language
 from operations.json_types import FeedConversation, Tweet
-from operations.responses import FeedPage
+from operations.responses import FeedPage, GroupFeedPage
 from web.display.cards import find_parent_authors, render_card
 from web.display.linked_tweets import add_linked_tweets
 
 _THREAD_LINK = Markup('<a class="rest" href="/t/{}">{}</a>')
 
 
-def render_conversations(feed: FeedPage, *, viewer_id: int | None) -> Markup:
+def render_conversations(feed: FeedPage | GroupFeedPage, *, viewer_id: int | None) -> Markup:
     """Renders a response of `GET /feed?view=conversations`."""
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
     add_linked_tweets(feed["tweets"])

@@ -57,11 +57,16 @@ def parse_group(value: str) -> str:
 
 
 def make_group_audience(group: GroupSummary) -> Audience:
-    if group["is_closed"]:
-        explanation = _("Only the members of this group")
-    else:
-        explanation = _("In this open group, which every account here can read")
-    return Audience(format_group(group["id"]), group["name"], False, False, GROUP, explanation)
+    explanation = _explain_group(group["is_closed"])
+    value = format_group(group["id"])
+    return Audience(value, group["name"], visibility=GROUP, explanation=explanation)
+
+
+@memoize_by_language(2)
+def _explain_group(is_closed: bool) -> str:
+    if is_closed:
+        return _("Only the members of this group")
+    return _("In this open group, which every account here can read")
 
 
 def list_audiences(

@@ -108,6 +108,7 @@ class Subjects:
             "key": "one",
             "keys": ["1"],
             "kind": "like",
+            "likes": [(tweet_id, user_id)],
             "limit": 100,
             "list_id": self.list_id,
             "member": "",

@@ -39,8 +39,8 @@ _WITHOUT_POSTS = """
 action action_id announcement announcement_id announcements app_id app_label application chat_id
 code content_type_id conversation_id conversations digest domain featured_tags filter_id filters
 follow follow_requests following_id group hiddentrend hiddentrendingtweet invitation job_id keywords
-kind list_id logentry passkey_id path quote_id refuseddomain request_id requests session_id side
-sitepage siteprofile subject_id suggestions topic unknown url
+kind list_id logentry lookup_id passkey_id path quote_id refuseddomain request_id requests
+session_id side sitepage siteprofile subject_id suggestions topic unknown url
 """
 _EXCUSED = {
     "media/files/": "a file's URL is itself a secret, which is looked for in all responses",

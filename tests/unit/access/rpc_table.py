@@ -106,7 +106,7 @@ tweets.Calls/enforcement.allow_import                401     none     none     n
 tweets.Calls/enforcement.mark_sensitive              401     none     none     none       none
 tweets.Calls/enforcement.remove_previews             401     none     none     none       none
 tweets.Calls/enforcement.remove_tweets               401     none     none     none       none
-tweets.Calls/groups.find_group_ids                   401     none     none     none       none
+tweets.Calls/groups.find_likes                       401     none     none     none       none
 tweets.Calls/groups.find_unread                      401     none     none     none       none
 tweets.Calls/groups.list_pinned_ids                  401     none     none     none       none
 tweets.Calls/groups.list_post_ids                    401     none     none     none       none

@@ -20,6 +20,7 @@ from tests.support.features.remote import make_remote_user
 from tests.support.features.timelines import Person
 from tests.support.fixture_types import Drain
 from tests.support.rollback import rolled_back
+from upkeep.doctor.administrators import check_group_leaders
 
 ROLES = ("leader", "member", "outsider", "moderator", "administrator")
 
@@ -204,3 +205,13 @@ def test_a_removed_member_cannot_return_by_their_invitation(
     assert register("paul") == ["alice", "bob", "paul"]
     leader.client.delete(f"/groups/{group.id}/members/paul")
     assert register("paul2") == ["alice", "bob"]
+
+
+def test_doctor_names_a_group_without_a_leader(group: MemberGroup, alice: User) -> None:
+    assert list(check_group_leaders()) == []
+
+    remove(group, alice)
+
+    assert [finding.text for finding in check_group_leaders()] == [
+        "these groups have no leader: juniors"
+    ]

@@ -32,6 +32,7 @@ from notifications import own_data as of_notifications
 from notifications.models import AcceptedSender
 from operations.declaring import operations_of
 from tests.support.factories import PASSWORD, FollowFactory, TweetFactory
+from tests.support.features.groups import make_group
 from tests.support.features.jobs import export, make_export, run_jobs, start_export
 from tests.support.features.push import ENDPOINT, Device
 from tests.support.features.uploads import make_image, post_image, tiny_image
@@ -83,6 +84,7 @@ def use_everything(owner: APIClient, alice: User, bob: User, bobs: APIClient) ->
     case = Case.objects.create(id=alice.id, username="alice")
     Action.objects.create(id=1, case=case, moderator="the boss", kind="warn", answer=MARKUP)
     post("/users/me/filters", phrase=MARKUP)
+    make_group(alice)
     list_id = post("/users/me/lists", name="=1<u>")["list"]["id"]
     post(f"/lists/{list_id}/members/bob")
     app = app_of(alice)

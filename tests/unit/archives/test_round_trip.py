@@ -46,6 +46,8 @@ EXPORTED = {
     "accounts.FeaturedTag": ["featured_hashtags"],
     "accounts.Grant": ["apps"],
     "accounts.Preferences": ["app_settings"],
+    "accounts.MemberGroup": ["groups"],
+    "accounts.Membership": ["groups"],
     "accounts.PeopleList": ["lists"],
     "accounts.ListMember": ["lists"],
     "tweets.Tweet": ["tweets", "messages", "received_messages", "reposts"],

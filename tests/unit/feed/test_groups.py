@@ -81,9 +81,11 @@ def test_a_dot_marks_the_posts_of_others_until_they_are_read(
     def has_dot(person: Person) -> bool:
         return bool(person.client.get("/users/me/groups").json()["groups"][0]["has_unread"])
 
-    id = post_to(juniors, leader)
+    post_to(juniors, leader)
     add(juniors, carol)
     assert [has_dot(person) for person in (leader, member, Person(carol))] == [False, True, False]
 
+    id = post_to(juniors, member)
+    assert has_dot(member)
     member.client.patch(f"/groups/{juniors.id}/membership", {"read_up_to": str(id)})
     assert not has_dot(member)

@@ -49,7 +49,8 @@ def unwrap(node: Json, components: Json) -> tuple[Json, bool]:
     if "$ref" in node:
         return components[node["$ref"].rpartition("/")[2]], False
     if choices := node.get("oneOf") or node.get("allOf"):
-        return unwrap(choices[0], components)[0], {"type": "null"} in choices
+        nulls = ({"type": "null"}, {"$ref": "#/components/schemas/NullEnum"})
+        return unwrap(choices[0], components)[0], any(null in choices for null in nulls)
     if isinstance(node["type"], list):
         return node | {"type": node["type"][0]}, "null" in node["type"]
     return node, False

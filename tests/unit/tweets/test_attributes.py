@@ -29,6 +29,7 @@ OTHER_FIELDS = {
     "poll",
     "visibility",
     "recipient_ids",
+    "group_id",
     "quote_of",
     "media_ids",
     "without_preview",

@@ -18,7 +18,7 @@ TEMPLATES = Path(web.__file__).parent / "jinja2/web"
 # A page has many of these, so they write the paths that have parameters (docs/decisions).
 ROWS_OF_LISTS = {
     *("tweet.html", "actions.html", "poll.html", "replies.html", "unavailable.html"),
-    *("person.html", "relation.html", "list_button.html", "voters.html"),
+    *("person.html", "relation.html", "list_button.html", "voters.html", "group_row.html"),
     *("notices.html", "notice_sentence.html", "notification_sender.html"),
     *("message.html", "chats_part.html", "chat_new.html"),
 }

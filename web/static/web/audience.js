@@ -1,19 +1,8 @@
-// The composer's menu of audiences. Its buttons stand for the options of the form's select. app.js closes it.
-import { gettext } from "./i18n.js";
-
-// A text for a group that is no longer offered must not get the default audience. The server refuses this value.
-export function askForAudience(form) {
-  const label = gettext("Choose who can see it");
-  form.elements.visibility.add(new Option(label, "choose", false, true));
-  form.querySelector(".audiences b").textContent = label;
-}
-
+// The composer's menu of audiences. Each button is an option of its select.
 export function showAudience(form) {
-  form.querySelectorAll(".audiences button").forEach((button, index) => {
-    const isChosen = index === form.elements.visibility.selectedIndex;
-    button.ariaPressed = isChosen;
-    if (isChosen) form.querySelector(".audiences b").innerHTML = button.firstElementChild.innerHTML;
-  });
+  const [select, buttons] = [form.elements.visibility, form.querySelectorAll(".audiences button")];
+  buttons.forEach((button, index) => (button.ariaPressed = index === select.selectedIndex));
+  if (select) form.querySelector(".audiences b").innerHTML = (buttons[select.selectedIndex]?.firstElementChild ?? select.selectedOptions[0]).innerHTML;
 }
 
 export function startAudience(form) {

@@ -1,5 +1,5 @@
 import { listAttachments, restoreAttachments, startAttaching, startDropping, uploadsOf } from "./attachments.js";
-import { askForAudience, showAudience, startAudience } from "./audience.js";
+import { showAudience, startAudience } from "./audience.js";
 import { closeDialog } from "./dialog.js";
 import { dropAutosave, hasAutosave, readAutosave, readOwnAutosave, writeAutosave } from "./autosave.js";
 import { startErrors } from "./composer_errors.js";
@@ -23,7 +23,7 @@ const readRecipients = (form) => [...form.querySelectorAll(".recipient:has(:chec
 const isTyped = (field) => field?.value.trim() && field.value !== (field.dataset.opening ?? field.defaultValue);
 const fillRecipients = (form, html) => (form.querySelector(".names").innerHTML = html);
 
-// An autosave keeps its audience, recipients and warning, so a private text never becomes public.
+// An autosave keeps its audience and recipients, so a private text never becomes public.
 function restoreForm(form, key) {
   const textarea = form.elements.content;
   // Only the default value is the server's. Firefox puts its own into the field after a reload.
@@ -39,7 +39,7 @@ function restoreForm(form, key) {
     if (!field) continue; // a reply has no reply policy
     const isOffered = !field.options || [...field.options].some(({ value }) => value === autosave[name]);
     if (name in autosave && isOffered) field.value = autosave[name];
-    else if (name === "visibility" && /^(group:|choose)/.test(autosave.visibility)) askForAudience(form);
+    else if (/^(group|choose)/.test(autosave[name])) field.add(new Option(field.dataset.label, "choose", false, true));
   }
   // The user may have typed before this module ran.
   if (value !== defaultValue && !autosave.content.startsWith(value)) textarea.value += `\n${value}`;
@@ -66,8 +66,7 @@ function showPostedTweet(form, xhr) {
   if (location.pathname === "/compose") return location.assign(url); // this page has only the form
   if (form.elements.reply) import("./new_replies.js").then(({ showOwnReply }) => showOwnReply(card), () => {});
   if (url.startsWith("/messages/")) return toast(gettext("Sent"), { link: url, label: gettext("Open the chat") });
-  const { live, group } = document.querySelector("[data-live]")?.dataset ?? {};
-  if (!form.elements.reply && live === "home" && (!group || group === form.elements.group?.value)) {
+  if (!form.elements.reply && document.querySelector("[data-live]")?.dataset.live === "home") {
     document.querySelector("#feed > .empty")?.remove();
     // The page may show the tweet already, if an earlier response was lost.
     if (!document.getElementById(`t${url.split("/").pop()}`)) window.htmx.swap("#feed", card, { swapStyle: "afterbegin" });
@@ -75,7 +74,7 @@ function showPostedTweet(form, xhr) {
   toast(gettext("Posted"), { link: url, label: gettext("View") });
 }
 
-// Runs after a draft was saved or posted. Only "Save draft" stays on the page.
+// Of the draft's buttons, only "Save draft" stays on the page.
 function leaveDraft(url) {
   if (/^\/(compose|drafts)/.test(location.pathname)) location.replace(url);
   else if (url === "/drafts") toast(gettext("Draft saved"), { link: url, label: gettext("View") });

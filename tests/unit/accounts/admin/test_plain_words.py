@@ -37,14 +37,14 @@ def test_the_first_page_explains_the_everyday_entries_and_folds_the_rest(browser
         *("Name, logo and colour", "Site pages", "Announcements"),
     ]
     assert len(read_texts(browser, "/admin/", "section.entries li p")) == 8
-    assert {"Groups", "Posts"} < set(read_texts(browser, "/admin/", "details:not([open]) a"))
+    assert {"Roles", "Posts"} < set(read_texts(browser, "/admin/", "details:not([open]) a"))
 
 
 def test_a_moderator_sees_only_what_the_role_opens(alice: User) -> None:
     client = open_admin_as_moderator()
 
     assert read_texts(client, "/admin/", ".entries h2") == ["People", "Moderation", "More"]
-    assert "Groups" not in read_texts(client, "/admin/", ".entries a")
+    assert "Roles" not in read_texts(client, "/admin/", ".entries a")
     buttons = read_texts(client, f"{USERS}{alice.id}/change/", "#member-tasks a")
     assert buttons == ["Mark as left", "Moderate", "History"]
     assert client.post(f"{USERS}{alice.id}/reset_factors/", {"reason": "x"}).status_code == 403
