@@ -1,6 +1,5 @@
 """Lists of people. The user's groups appear as further lists, which apps cannot change."""
 
-from collections.abc import Callable
 from typing import Any, Literal, TypedDict
 
 from accounts import operations as accounts
@@ -67,14 +66,10 @@ def delete(call: Call, id: str) -> None:
 
 @endpoint("GET /api/v1/lists/<id:id>/accounts", scope="read:lists")
 def list_members(call: Call, id: str) -> list[Account]:
-    read: Callable[..., Any]
-    read, name = (
-        (accounts.list_group_members, "group_id")
-        if find_group(id)
-        else (accounts.list_members, "list_id")
-    )
+    is_group = bool(find_group(id))
+    read: Any = accounts.list_group_members if is_group else accounts.list_members
     if call.params.number("limit") != 0:
-        return read_accounts(call, read, **{name: id})
+        return read_accounts(call, read, **{"group_id" if is_group else "list_id": id})
     return serialize_accounts(list_all_members(read, id), call.site)
 
 

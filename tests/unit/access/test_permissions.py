@@ -183,8 +183,7 @@ class Scenario:
         services.suspend(user_id=self.users["suspended"].id)
 
     def ask(self, method: str, route: str, role: str) -> Any:
-        client = APIClient()
-        pair = self.tokens.get(role)
+        client, pair = APIClient(), self.tokens.get(role)
         if pair:
             client.credentials(HTTP_AUTHORIZATION=f"Bearer {pair.token}")
         if (method, route) == ("POST", "/media"):
@@ -274,7 +273,7 @@ class Scenario:
         return route
 
     def body(self, call: str, role: str, refresh: str) -> str:
-        content = {"content": "hello"}
+        content, name = {"content": "hello"}, {"name": "Family"}
         link = {"link": texts.make_link(self.owner.id, self.owner.email)}
         token = issue_token(self.users[role].id) if role == "suspended" else refresh
         bodies: dict[str, Any] = {
@@ -306,10 +305,8 @@ class Scenario:
             "POST /users/<name>/note": {"note": "hello"},
             "POST /users/me/filters": {"phrase": "hail"},
             "PATCH /users/me/filters/<filter_id>": {"phrase": "hail"},
-            "POST /users/me/lists": {"name": "Family"},
-            "PATCH /lists/<list_id>": {"name": "Family"},
-            "POST /users/me/groups": {"name": "Seniors"},
-            "PATCH /groups/<group_id>": {"name": "Seniors"},
+            **dict.fromkeys(("POST /users/me/lists", "PATCH /lists/<list_id>"), name),
+            **dict.fromkeys(("POST /users/me/groups", "PATCH /groups/<group_id>"), name),
             "POST /groups/<group_id>/members": {"usernames": ["other"]},
             "PATCH /groups/<group_id>/members/<name>": {"is_leader": True},
             "PATCH /groups/<group_id>/membership": {"notifies": False},
