@@ -227,7 +227,9 @@ def add_group_members(caller: SignedIn, group_id: str, usernames: list[str]) -> 
     errors=[403],
     request_example={"is_leader": True},
 )
-def set_group_leader(caller: SignedIn, group_id: str, name: str, is_leader: bool) -> None:
+def set_group_leader(
+    caller: SignedIn, group_id: str, name: str, is_leader: bool | None = None
+) -> None:
     """Make a member a leader, or an ordinary member again."""
     memberships.set_leader(
         group_id=require_id(group_id, "group"),

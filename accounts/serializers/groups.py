@@ -92,7 +92,7 @@ class GroupMembersBody(StrictSerializer):
 
 
 class LeaderBody(StrictSerializer):
-    is_leader = FlagField()
+    is_leader = FlagField(required=False)
 
 
 class MembershipBody(StrictSerializer):

@@ -92,15 +92,16 @@ def remove_member(*, group_id: int, user_id: int, target_id: int) -> None:
         ).delete()
 
 
-def set_leader(*, group_id: int, user_id: int, target_id: int, is_leader: bool) -> None:
+def set_leader(*, group_id: int, user_id: int, target_id: int, is_leader: bool | None) -> None:
     with locked_group(group_id, user_id) as access:
         access.check_may_manage()
         membership = Membership.objects.filter(group_id=group_id, user_id=target_id)
-        # A leader stays when their log-in at the provider expires.
-        if not membership.update(
-            is_leader=is_leader, **({"is_from_claim": False} if is_leader else {})
-        ):
+        if not membership.exists():
             raise no_such("member")
+        if is_leader:  # a leader stays when their log-in at the provider expires
+            membership.update(is_leader=True, is_from_claim=False)
+        elif is_leader is not None:
+            membership.update(is_leader=False)
 
 
 # The functions below run in their caller's transaction.
