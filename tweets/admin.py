@@ -280,10 +280,12 @@ class LikeAdmin(LargeTableAdmin):
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Like]:
         # This is a scalar subquery because PostgreSQL would turn NOT EXISTS into a join that reads
-        # all older tweets.
-        liked_tweet = Tweet.objects.filter(id=OuterRef("tweet_id")).values("visibility")
-        likes = Like.objects.alias(visibility=Coalesce(Subquery(liked_tweet), Value("")))
-        return likes.filter(visibility__in=("", *OPEN_TO_MODERATORS)).order_by("-id")
+        # all older tweets. The condition is an inequality, so that the planner expects most likes
+        # to pass, and reads them in the index's order.
+        liked_tweet = Tweet.objects.filter(id=OuterRef("tweet_id"))
+        hidden_tweet = liked_tweet.exclude(visibility__in=OPEN_TO_MODERATORS).values(found=Value(1))
+        likes = Like.objects.alias(is_hidden=Coalesce(Subquery(hidden_tweet), Value(0)))
+        return likes.exclude(is_hidden=1).order_by("-id")
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[Like], search_term: str
