@@ -65,7 +65,8 @@ def post(call: Call) -> Status | ScheduledStatus:
     fields["sensitive"] = is_sensitive and "media_ids" in fields
     fields |= without_none(quote_policy=_read_quote_policy(params, visibility))
     _check_parent_author_mentioned(call, fields["content"], visibility, parent and parent["author"])
-    fetch_mentioned(fields["content"])
+    if not group_id:  # other servers learn nothing of a group, not even whom it mentions
+        fetch_mentioned(fields["content"])
     if visibility == MENTIONED:
         _check_reachable(_find_names(fields["content"]))
     _check_allowed_mentions(call, fields["content"], visibility)
@@ -116,7 +117,8 @@ def edit(call: Call, id: str) -> Status:
     _check_parent_author_mentioned(
         call, text, tweet["visibility"], _find_parent_author(tweet, text)
     )
-    fetch_mentioned(text)
+    if "group_id" not in tweet:
+        fetch_mentioned(text)
     if tweet["visibility"] == MENTIONED:
         _check_reachable(_find_names(text) - _find_names(tweet["content"]))
 

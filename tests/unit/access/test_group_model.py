@@ -176,10 +176,9 @@ class Groups(RuleBasedStateMachine):
     def edit(self, number: int, way: str) -> None:
         post = self._pick(number)
         viewer, secret = self.viewers[post.author], self._make_secret(post.group, post.author)
-        media_ids = [
-            str(id) for id in self.media_ids if str(id) in Tweet.objects.get(id=post.id).media
-        ]
-        if way == "app":
+        row = Tweet.objects.get(id=post.id)
+        media_ids = [str(id) for id in self.media_ids if str(id) in row.media]
+        if way == "app" and not row.poll:  # an app would have to send the poll again
             path = f"statuses/{status_id(post.id)}"
             viewer.app.ask("PUT", path, status=self._text(secret), media_ids=media_ids)
         else:
