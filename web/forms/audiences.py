@@ -5,8 +5,10 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from django.conf import settings
+from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
+from markupsafe import Markup
 
 from common.languages import memoize_by_language
 from grpc_services.domain.constants import GROUP, narrowest
@@ -101,6 +103,13 @@ def select(audiences: Sequence[Audience], value: str | None) -> Audience:
     if value and (value == UNCHOSEN or parse_group(value)):
         return Audience(UNCHOSEN, _("Choose who can see it"))
     return next(audience for audience in audiences if audience.is_usual)
+
+
+@memoize_by_language(256)
+def render_menu(audiences: tuple[Audience, ...], chosen: Audience, names_group: bool) -> Markup:
+    """Memoizes the HTML. With `names_group`, a group's option changes the button's label."""
+    context = {"audiences": audiences, "chosen_audience": chosen, "names_group": names_group}
+    return Markup(render_to_string("web/audience.html", context))  # noqa: S704 Jinja2 escapes it
 
 
 def _make_audience(visibility: str) -> Audience:

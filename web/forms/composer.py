@@ -2,6 +2,7 @@
 
 import random
 from collections.abc import Mapping, Sequence
+from functools import partial
 
 from django.conf import settings
 from django.utils.translation import gettext as _
@@ -45,11 +46,13 @@ def composer_context(
     fixed_group = _find_fixed_group(reply_to, groups, group_id)
     if fixed_group:
         selection = audiences.make_group_audience(fixed_group)
-        options: Sequence[audiences.Audience] = ()
+        options: tuple[audiences.Audience, ...] = ()
     else:
         options = audiences.list_audiences(reply_to, draft, groups, is_locked=defaults.is_locked)
         value = audiences.format_group(group_id) if group_id else values.get("visibility")
         selection = audiences.select(options, value)
+    if selection not in options:
+        options = (selection, *options)
     return {
         "reply_to": reply_to,
         "quoted": quoted,
@@ -63,7 +66,7 @@ def composer_context(
         "tweet_length": settings.TWEET_LENGTH,
         # The key makes a repeated submission idempotent. It must be unique, but not secret.
         "key": f"{random.getrandbits(64):016x}",
-        "audiences": options if selection in options else (selection, *options),
+        "audience_menu": partial(audiences.render_menu, options, selection),
         "fixed_group": fixed_group,
         "chosen_audience": selection,
         "policy_fields": render_policy_fields(values, is_reply=bool(reply_to), defaults=defaults),
