@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 import orjson
 
+from common.documents import as_words
 from common.errors import OUTAGES
 from common.memoizing import memoize_small
 from common.observability.metrics import FRAGMENTS_MISSED
@@ -137,7 +138,8 @@ def _iter_texts(tweet: Json) -> Iterator[str]:
     """Yields a tweet's texts. In a tweet from the search index, most fields are null."""
     yield tweet["content"]
     yield tweet["content_warning"] or ""
-    yield from (attachment["alt"] for attachment in tweet["media"] or ())
+    for attachment in tweet["media"] or ():
+        yield from (attachment["alt"], as_words(attachment["name"]))
     if poll := tweet.get("poll"):
         yield from (option["text"] for option in poll["options"])
     if preview := tweet.get("link_preview"):

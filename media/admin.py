@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from common.admin import format_admin_time, has_valid_file_token
 from common.database.index_order import by_index
 from common.errors import NotFound, Unavailable
+from common.file_urls import ICON_URLS
 from common.ids import created_at, parse_id
 from grpc_services.clients import enforcement, moderation
 from grpc_services.domain.audiences import facts_of
@@ -64,7 +65,7 @@ class MediaAdmin(ContentAdmin):
         return format_html(
             '<a href="{0}"><img src="{0}?preview" alt="{1}" class="preview" loading="lazy"></a>',
             reverse("admin:media_media_file", args=[media.id]),
-            media.alt or str(media),
+            media.alt or media.name or str(media),
         )
 
     @admin.display(description=gettext_lazy("Used for"))
@@ -73,7 +74,7 @@ class MediaAdmin(ContentAdmin):
 
     @admin.display(description=gettext_lazy("Alt text"))
     def alt_text(self, media: Media) -> str:
-        return _("(private)") if _may_be_private(media) else media.alt
+        return _("(private)") if _may_be_private(media) else media.alt or media.name
 
     @admin.display(description=gettext_lazy("Error"))
     def problem(self, media: Media) -> str:
@@ -141,6 +142,8 @@ class MediaAdmin(ContentAdmin):
         return self._send(request, media)
 
     def _send(self, request: HttpRequest, media: Media) -> HttpResponseBase:
+        if "preview" in request.GET and media.kind in ICON_URLS:
+            return views.send_icon(media.kind)
         key = media.preview_key if "preview" in request.GET else media.file_key
         try:
             response = views.send(request, media, key)

@@ -19,6 +19,8 @@ _KIND_LABELS = {
     "image": pgettext_lazy("kind of upload", "image"),
     "gif": pgettext_lazy("kind of upload", "gif"),
     "video": pgettext_lazy("kind of upload", "video"),
+    "audio": pgettext_lazy("kind of upload", "audio"),
+    "file": pgettext_lazy("kind of upload", "file"),
 }
 
 
@@ -28,7 +30,7 @@ def held_by(holder_ids: Collection[int]) -> Q:
 
 
 class State(models.TextChoices):
-    # A video waits for the worker.
+    # A video or sound waits for the worker.
     PROCESSING = "processing", pgettext_lazy("upload", "Processing")
     READY = "ready", pgettext_lazy("upload", "Ready")
     FAILED = "failed", pgettext_lazy("upload", "Failed")
@@ -60,6 +62,7 @@ class Media(models.Model):
     duration = models.FloatField(null=True)
     blurhash = models.TextField(default="")
     alt = models.TextField("alt text", default="")
+    name = models.TextField(default="", db_default="")  # only of a document or sound
     focus_x = models.FloatField(default=0.0)
     focus_y = models.FloatField(default=0.0)
     # The files' permanent names derive from these two (`media.names`).
@@ -68,7 +71,7 @@ class Media(models.Model):
 
     upload_key = models.TextField(default="")  # the original video, until it is encoded
     file_key = models.TextField(default="")
-    preview_key = models.TextField(default="")
+    preview_key = models.TextField(default="")  # a document or sound has none
     # the original's size, until it is encoded
     file_bytes = models.BigIntegerField(gettext_lazy("File bytes"), default=0)
     preview_bytes = models.BigIntegerField(default=0)
@@ -97,8 +100,8 @@ class Media(models.Model):
     upload_digest = models.CharField(max_length=64, default="", db_default="")
 
     class Meta:
-        verbose_name = gettext_lazy("image or video")
-        verbose_name_plural = gettext_lazy("images and videos")
+        verbose_name = pgettext_lazy("noun", "upload")
+        verbose_name_plural = pgettext_lazy("noun", "uploads")
         constraints = (
             models.UniqueConstraint(
                 fields=("user_id", "idempotency_key"),

@@ -1,4 +1,6 @@
-"""Operations to upload an image or video, to set its alt text, and to preview a link."""
+"""Operations to upload a file, to describe it, to download a document, and to preview a link."""
+
+from django.http import HttpRequest, HttpResponseBase
 
 from common.idempotency import key_header
 from common.ids import require_id
@@ -8,7 +10,7 @@ from grpc_services.domain.confirmed_email import check_may_post
 from grpc_services.domain.link_previews import LinkPreview, as_card
 from hydration.fields import serialize_shape
 from hydration.shapes.tweets import LINK_PREVIEW
-from media import selectors, serializers
+from media import selectors, serializers, views
 from media.models import Media, State
 from media.services import changes, links, uploading
 from operations import responses
@@ -46,6 +48,7 @@ _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": 
     body=serializers.UploadBody,
     response=serializers.MediaAnswer,
     returns=responses.UploadResponse,
+    errors=[403],
     extra_seconds=limits.UPLOAD_WAIT_SECONDS + limits.DECODER_IMAGE_SECONDS,
     is_unfinished=lambda response: response["media"]["state"] == State.PROCESSING,
     request_example={"file": "(the bytes of a photo)", "alt": _PHOTO.alt},
@@ -55,19 +58,22 @@ _WAITING = {"kind": "video", "state": "processing", "url": None, "preview_url": 
 def upload(
     caller: SignedIn,
     file: str,
+    file_name: str | None = None,
     alt: str = "",
     purpose: str = "tweet",
     crop: str | None = None,
     idempotency_key: str | None = None,
 ) -> Json:
-    """Upload a picture or a video.
+    """Upload a picture, video, sound or document.
 
-    An image is ready at once. A video or an animation gets a 202: poll `GET /media/{media_id}`
-    until it is ready. An upload that no tweet or profile uses is deleted after a day.
+    An image or a document is ready at once. A video, an animation or a sound gets a 202: poll
+    `GET /media/{media_id}` until it is ready. An upload that no tweet or profile uses is deleted
+    after a day. Where anybody can register, only moderators and administrators upload documents.
     """
     media = uploading.upload(
         file,
         user_id=caller.viewer_id,
+        file_name=file_name,
         alt=alt,
         purpose=purpose,
         crop=crop,
@@ -122,6 +128,21 @@ def get_use(caller: SignedIn, media_id: str) -> Json:
     upload = selectors.get_own_upload(require_id(media_id, "upload"), user_id=caller.viewer_id)
     use = selectors.find_uses([upload]).get(upload.id, selectors.Use())
     return {"purpose": upload.purpose if use.holder_id or use.former_holder_id else None}
+
+
+@operation("GET", internal=True, scope="read", query=serializers.MediaIdQuery)
+def get_document(caller: SignedIn, media_id: str) -> Json:
+    """Where a document is stored, if the caller may download it."""
+    document = selectors.get_document(require_id(media_id, "file"), viewer_id=caller.viewer_id)
+    return {"key": document.file_key, "size": document.file_bytes, "name": document.name}
+
+
+def send_document(request: HttpRequest, media_id: str) -> HttpResponseBase:
+    """Serves a download for gateways.
+
+    The bytes come straight from the storage, because an RPC carries only one message.
+    """
+    return views.send_document(request, **get_document(media_id))
 
 
 @operation(

@@ -22,6 +22,16 @@ def upload_file(*, is_banned: bool) -> Decision:
 
 
 @Rule
+def upload_document(*, registration: str, is_moderator: bool) -> Decision:
+    """Where anybody can register, strangers could otherwise use the site to hand out malware."""
+    return (
+        registration != "open"
+        or is_moderator
+        or Forbidden(_("on this site, only moderators and administrators can upload documents"))
+    )
+
+
+@Rule
 def use_upload(*, user_id: int, owner_id: int, state: str) -> Decision:
     """Only the owner may read, edit or attach an upload. Others do not learn that it exists."""
     return (user_id == owner_id and state != State.REMOVED) or no_such("upload")
@@ -46,3 +56,9 @@ def load_file(*, knows_name: bool, state: str, is_hidden: bool) -> Decision:
     For a private file, only a signed name is valid, and it expires: see `common.file_urls`.
     """
     return (knows_name and state == State.READY and not is_hidden) or no_such("file")
+
+
+@Rule
+def download_document(*, is_reader: bool, state: str, is_hidden: bool) -> Decision:
+    """`is_reader` is true for the owner, and for members who may read a post that has it."""
+    return (is_reader and state == State.READY and not is_hidden) or no_such("file")

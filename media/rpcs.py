@@ -73,7 +73,7 @@ def add_upload(file: imports.ArchivedFile, *, user_id: int) -> imports.Upload:
     check_size("alt", file.alt, MAX_ALT_LENGTH)
     _check_focus(file.focus_x, file.focus_y)
     row = importing.import_upload(file, user_id=user_id)
-    return imports.Upload(row.id, is_image=row.kind == "image", is_ready=row.state == State.READY)
+    return imports.Upload(row.id, kind=row.kind, is_ready=row.state == State.READY)
 
 
 @remote_people.upload_avatar.implement

@@ -58,6 +58,26 @@ def _is_private(media: Media) -> bool:
     return file_urls.is_private(is_public=is_public)
 
 
+def get_document(media_id: int, *, viewer_id: int) -> Media:
+    media = find_row(Media, id=media_id)
+    if media is None or media.kind != "file":
+        raise no_such("file")
+    is_reader = media.user_id == viewer_id or _reads_post_with(media_id, viewer_id)
+    permissions.download_document.check(
+        is_reader=is_reader, state=media.state, is_hidden=media.is_hidden
+    )
+    return media
+
+
+def _reads_post_with(media_id: int, viewer_id: int) -> bool:
+    """Asks the tweets service, because the row's `holder_id` and `visibility` lag behind."""
+    ids = [tweet.id for tweet in tweets.get_tweets_by_media([media_id])]
+    readable_tweets = tweets.get_readable(ids, viewer_id=viewer_id)
+    if any(copy.id == media_id for tweet in readable_tweets for copy in tweet.media):
+        return True
+    return media_id in get_earlier_media([t.id for t in readable_tweets], viewer_id=viewer_id)
+
+
 def get_attachments(ids: Collection[int]) -> list[Attachment]:
     return [attachment_of(media) for media in Media.objects.filter(id__in=ids, state=State.READY)]
 
@@ -72,8 +92,8 @@ def attachment_of(media: Media) -> Attachment:
         id=media.id,
         version=media.version,
         kind=media.kind,
-        url=names.url_of(media, media.file_key),
-        preview_url=names.url_of(media, media.preview_key),
+        url=names.file_url_of(media),
+        preview_url=file_urls.ICON_URLS.get(media.kind) or names.url_of(media, media.preview_key),
         width=media.width,
         height=media.height,
         blurhash=media.blurhash,
@@ -81,6 +101,8 @@ def attachment_of(media: Media) -> Attachment:
         focus_x=media.focus_x,
         focus_y=media.focus_y,
         duration=media.duration,
+        name=media.name,
+        size=media.file_bytes if media.kind == "file" else None,
     )
 
 

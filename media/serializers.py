@@ -46,6 +46,11 @@ class _Described(StrictSerializer):
 
 class UploadBody(_Described):
     file = FileField(help_text="its content decides its type")
+    file_name = TextField(
+        required=False,
+        max_length=1000,
+        help_text="the name of a document or sound; by default, that of the file in the form",
+    )
     purpose = OptionField(list(FIELD_BY_PURPOSE), required=False, help_text="tweet by default")
     crop = TextField(
         required=False,

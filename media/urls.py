@@ -4,4 +4,8 @@ from common.file_urls import ROUTE
 from media import views
 from operations.http import routes
 
-urlpatterns = [path(f"{ROUTE}<str:file_name>", views.FileView.as_view()), *routes("media")]
+urlpatterns = [
+    path(f"{ROUTE}<str:file_name>", views.FileView.as_view()),
+    path("media/<str:media_id>/file", views.DocumentView.as_view()),
+    *routes("media"),
+]

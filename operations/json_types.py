@@ -101,13 +101,15 @@ class Media(TypedDict):
     """The fields that `Attachment` and `Upload` share."""
 
     id: str
-    kind: Literal["image", "gif", "video"]
+    kind: Literal["image", "gif", "video", "audio", "file"]
     width: int
     height: int
     blurhash: str
     alt: str
     focus: FocalPoint
     duration: float | None
+    name: str
+    size: int | None
 
 
 class Attachment(Media):

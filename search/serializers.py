@@ -24,7 +24,8 @@ class SearchQuery(serializers.Serializer[Any]):
         max_length=MAX_QUERY_LENGTH,
         help_text=(
             'words, "words next to each other", #hashtag, @name, from:name, to:name, '
-            "since:2026-01-31, until:2026-03-01, has:media|image|video|link|poll|quote, "
+            "since:2026-01-31, until:2026-03-01, "
+            "has:media|image|video|audio|file|link|poll|quote, "
             "is:reply|sensitive, lang:de, in:bookmarks|home; "
             "all must apply, and a minus before one excludes it; `a OR b` needs one of both, and "
             f"brackets group terms. With OR or -(…), a query may have {MAX_TERMS} terms and "

@@ -154,7 +154,7 @@ class TweetAdmin(ContentAdmin):
             (
                 item["url"],
                 item["preview_url"],
-                item["alt"] or pgettext("kind of upload", item["kind"]),
+                item["alt"] or item["name"] or pgettext("kind of upload", item["kind"]),
             )
             for item in items
         )

@@ -48,4 +48,6 @@ LIMITS: dict[str, int] = {
     "unread_minutes": periods.UNREAD_DELAY // _MINUTE,
     "video_megabytes": media.MAX_VIDEO_BYTES // media.MEGABYTE,
     "video_seconds": media.MAX_VIDEO_SECONDS,
+    "document_megabytes": media.MAX_DOCUMENT_BYTES // media.MEGABYTE,
+    "sound_minutes": media.MAX_SOUND_MINUTES,
 }

@@ -32,7 +32,9 @@ TOPICS = {
         gettext_lazy("Joining, first steps, your home screen"),
     ),
     "writing": Topic(
-        gettext_lazy("Writing"), "pen", gettext_lazy("Threads, pictures, polls, drafts and edits")
+        gettext_lazy("Writing"),
+        "pen",
+        gettext_lazy("Threads, pictures, documents, polls, drafts and edits"),
     ),
     "who-sees-what": Topic(
         gettext_lazy("Who sees what"),

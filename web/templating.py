@@ -18,6 +18,7 @@ from jinja2 import ChainableUndefined, Environment
 from jinja2.ext import Extension
 from jinja2.lexer import TOKEN_DATA, Token, TokenStream
 
+from common import documents
 from common.fediverse.handles import shorten_handle, shorten_host
 from common.field_errors import name_problem
 from common.languages import current_language, format_number
@@ -93,6 +94,7 @@ def environment(**options: Any) -> Environment:
         "drawn_avatar": drawn_avatar_of,
         "excerpt": excerpt,
         "avatar": avatar_of,
+        "facts_label": gallery.facts_label,
         "focus_classes": gallery.focus_classes,
         "frame_ratio": gallery.frame_ratio,
         "grouped": format_number,
@@ -101,6 +103,7 @@ def environment(**options: Any) -> Environment:
         "length_label": gallery.length_label,
         "link": external_link,
         "linked": render_text,
+        "listed_media": gallery.listed_media,
         "may_be_cut": may_be_cut,
         "module": load_module,
         "muted_label": muted_label,
@@ -118,15 +121,17 @@ def environment(**options: Any) -> Environment:
         "shorten_handle": shorten_handle,
         "shorten_host": shorten_host,
         "reveal_label": gallery.reveal_label,
+        "sound_title": gallery.sound_title,
         "static": static,
         "time": time,
         "truncatechars": truncatechars,
         "undescribed_label": gallery.undescribed_label,
+        "visual_media": gallery.visual_media,
         "warning": translated_warning,
         "unlinked": render_unlinked,
         "url": url,
     }
-    jinja.globals["limits"] = media
+    jinja.globals |= {"limits": media, "document_extensions": ",".join(documents.CONTENT_TYPES)}
     # These macros are globals, because importing them in templates would take 2% of a page's time.
     for name in ("new_items_button", "next_link", "gallery"):
         jinja.globals[name] = _load_macro(jinja, f"web/{name}.html", name)

@@ -92,6 +92,7 @@ PAGES = [
     path("login/sso/out", single_sign_on.log_out_at_provider, name="sso_logout"),
     path("complete", composing.autocomplete, name="complete"),
     path("compose/media/<int:media_id>", uploads.state, name="upload_state"),
+    path("documents/<int:media_id>.<slug:extension>", uploads.document, name="document"),
     path("members", members.members, name="members"),
     path("groups", groups.overview, name="groups"),
     path("g/<slug:slug>/members", groups.members, name="group_members"),

@@ -8,6 +8,7 @@ from django.conf import settings
 from accounts import selectors, services
 from accounts.selectors.auth.sessions import find_ended_sessions
 from accounts.selectors.preferences import find_page_languages
+from accounts.selectors.roles import is_moderator
 from accounts.selectors.users import find_left_ids
 from common.site.profile import image_url
 from grpc_services.clients import accounts, languages, sessions
@@ -18,6 +19,7 @@ accounts.find_deleted.implement(selectors.find_deleted_user_ids)
 accounts.find_trend_eligible.implement(selectors.find_trend_eligible)
 accounts.find_username_owners.implement(selectors.find_username_owners)
 accounts.get_users.implement(selectors.get_users)
+accounts.is_moderator.implement(is_moderator)
 accounts.refresh_profile_images.implement(services.refresh_profile_images)
 languages.find_choices.implement(find_page_languages)
 

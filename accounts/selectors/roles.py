@@ -76,6 +76,11 @@ def get_role(user_id: int) -> str:
     return str(user.role)
 
 
+def is_moderator(user_id: int) -> bool:
+    user = User.objects.filter(id=user_id, is_staff=True).first()
+    return bool(user and user.is_moderator)
+
+
 def select_administrators() -> QuerySet[User]:
     """Selects the administrators who can open the admin, or can add the factor that it needs."""
     administrators: QuerySet[User] = User.objects.members().filter(is_staff=True, is_superuser=True)

@@ -1,4 +1,4 @@
-"""Uploads the images and videos of an imported tweet."""
+"""Uploads the attachments of an imported tweet."""
 
 from collections.abc import Collection, Sequence
 
@@ -6,13 +6,15 @@ from django.core.files import File
 
 from archives import files
 from archives.reading.records import Attachment, Tweet, Unreadable
-from common.errors import Conflict, Invalid
+from common.errors import Conflict, Forbidden, Invalid
 from common.limits import media
 from common.storage import uploads
 from common.text.storable import storable
 from grpc_services.clients import imports, own_data
+from grpc_services.domain.attachments import fit_together
 
 _MAX_FILES = 20  # per tweet
+_MAX_NAME_LENGTH = 1000  # the media service shortens it further
 # Releases up to 0.5.0 put this many images into a post, and the others into replies.
 _FORMER_GROUP_SIZE = 4
 _TOO_MANY_MESSAGE = f"a tweet can bring {_MAX_FILES} files at most"
@@ -30,9 +32,9 @@ def upload_all(tweet: Tweet, user_id: int) -> tuple[list[imports.Upload], list[s
             causes.append(f"the file {error.message}")
         except Conflict:
             causes.append("it differs from the file that you imported for this tweet before")
-        except Invalid as error:
+        except (Invalid, Forbidden) as error:
             causes.append(error.message.replace("file: ", "it ", 1))
-    return completed_uploads, [f"a picture or video is left out: {cause}" for cause in causes]
+    return completed_uploads, [f"an attachment is left out: {cause}" for cause in causes]
 
 
 def list_truncations(tweet: Tweet) -> list[str]:
@@ -77,20 +79,19 @@ def find_group_size(tweet: Tweet, earlier_imports: imports.KnownTweets) -> int:
 def group(
     uploaded: Sequence[imports.Upload], present_ids: Collection[int], size: int
 ) -> list[list[int]]:
-    """Groups the uploads' ids by post. A post shows up to `size` images or one video.
+    """Groups the uploads' ids by post. A post has up to `size` uploads, which must fit together.
 
     The first group is for the tweet itself, so it has the uploads that the tweet shows already.
     """
-    groups: list[list[int]] = []
-    images: list[int] = []
+    groups: list[dict[int, str]] = []  # the kinds by id
     for upload in uploaded:
-        if not upload.is_image:
-            groups.append([upload.id])
-        elif 0 < len(images) < size:
-            images.append(upload.id)
+        for kinds in groups:
+            if len(kinds) < size and fit_together([*kinds.values(), upload.kind]):
+                kinds[upload.id] = upload.kind
+                break
         else:
-            groups.append(images := [upload.id])
-    return sorted(groups, key=lambda ids: not any(id in present_ids for id in ids))
+            groups.append({upload.id: upload.kind})
+    return sorted(map(list, groups), key=lambda ids: not any(id in present_ids for id in ids))
 
 
 def were_any_removed(user_id: int) -> bool:
@@ -111,9 +112,12 @@ def _upload(attachment: Attachment, user_id: int, *, key: str) -> imports.Upload
     if attachment.size > media.MAX_VIDEO_BYTES:
         raise Invalid("it is too large")
     alt = storable(attachment.alt)[: media.MAX_ALT_LENGTH]
+    name = storable(attachment.name)[-_MAX_NAME_LENGTH:]
     with files.temporary_file() as copy:
         attachment.copy_to(copy)
         copy.seek(0)
         with uploads.stored(File(copy)) as upload_key:
-            file = imports.ArchivedFile(upload_key, key, alt, attachment.is_gif, *attachment.focus)
+            file = imports.ArchivedFile(
+                upload_key, key, alt, attachment.is_gif, *attachment.focus, name=name
+            )
             return imports.add_upload(file, user_id=user_id)

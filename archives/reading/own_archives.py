@@ -291,6 +291,7 @@ def _find_attachment(entry: Json, context: _ZipContext) -> Attachment | None:
         text_of(entry.get("alt")),
         is_gif=entry.get("kind") == "gif",
         focus=focus_of(focus.get("x"), focus.get("y")),
+        name=text_of(entry.get("name")),
     )
 
 

@@ -108,13 +108,14 @@ class Preference:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attachment:
-    """An image or a video in a ZIP."""
+    """A tweet's file in a ZIP."""
 
     size: int
     alt: str
     copy_to: Callable[[IO[bytes]], None] = field(repr=False, compare=False)  # raises `Unreadable`
     is_gif: bool = False  # a video that loops
     focus: tuple[float, float] = (0.0, 0.0)
+    name: str = ""  # of a document or sound
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

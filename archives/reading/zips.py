@@ -124,7 +124,13 @@ class Zip:
         return next((entry for _where, entry in self.read_objects(pattern, folder)), {})
 
     def take_attachment(
-        self, path: str, alt: str, *, is_gif: bool = False, focus: tuple[float, float] = (0, 0)
+        self,
+        path: str,
+        alt: str,
+        *,
+        is_gif: bool = False,
+        focus: tuple[float, float] = (0, 0),
+        name: str = "",
     ) -> Attachment | None:
         """Returns the file as an attachment, or None if it is missing or was already taken.
 
@@ -141,6 +147,7 @@ class Zip:
             copy_to=partial(self._copy, entry),
             is_gif=is_gif,
             focus=focus,
+            name=name,
         )
 
     def _copy(self, entry: zipfile.ZipInfo, target: IO[bytes]) -> None:

@@ -270,6 +270,8 @@ def _prepare(case: Case, names: _Placeholders) -> Callable[[], None]:
 
 
 def _upload(name: str) -> SimpleUploadedFile:
+    if name.endswith(".txt"):
+        return SimpleUploadedFile(name, b"The minutes of the meeting\n")
     if name.endswith(".csv"):
         return SimpleUploadedFile(name, b"Account address\nbot\nretired\n")
     return SimpleUploadedFile(name, next(Path(settings.MEDIA_ROOT).glob("files/1-*")).read_bytes())

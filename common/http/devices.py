@@ -1,4 +1,4 @@
-"""Names the device that sent a request, for the list of a user's sessions.
+"""Recognizes the device that sent a request, and names it for the list of a user's sessions.
 
 A name consists only of the words below, so no text of the client is stored or displayed.
 """
@@ -34,6 +34,11 @@ _SYSTEMS = {
 def describe_device(request: HttpRequest) -> str:
     """Returns a name such as "Firefox on Linux", or an empty string for an unknown device."""
     return _describe(request.META.get("HTTP_USER_AGENT", "")[:_MAX_USER_AGENT_LENGTH])
+
+
+def is_phone(request: HttpRequest) -> bool:
+    """Returns whether the request comes from a phone or a tablet."""
+    return describe_device(request).endswith(("iPhone", "iPad", "Android"))
 
 
 @lru_cache(1024)

@@ -9,7 +9,7 @@ from django.utils.cache import get_conditional_response
 
 from common.errors import no_such
 
-# A paused video player stops reading, so a long response would occupy a thread. Players therefore
+# A paused player stops reading, so a long response would occupy a thread. Players therefore
 # get at most this many bytes, and request the next range later.
 MAX_PLAYER_BYTES = 2 * 1024 * 1024
 _BLOCK_BYTES = 64 * 1024
@@ -69,6 +69,6 @@ def _find_range(request: HttpRequest, size: int) -> range | None:
         return range(max(size - int(last), 0), size) if last else None
     rest = range(int(first), size)
     if not last:
-        is_player = request.headers.get("Sec-Fetch-Dest") == "video"
+        is_player = request.headers.get("Sec-Fetch-Dest") in ("video", "audio")
         return rest[:MAX_PLAYER_BYTES] if is_player else rest
     return rest[: int(last) - int(first) + 1] if int(first) <= int(last) else None

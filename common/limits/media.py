@@ -1,4 +1,4 @@
-"""The limits on images, videos and other uploads."""
+"""The limits on images, videos, sounds, documents and other uploads."""
 
 MEGABYTE = 1024 * 1024
 
@@ -7,7 +7,9 @@ MAX_PER_HISTORY = 20  # in all versions of a tweet
 MAX_IMAGE_BYTES = 20 * MEGABYTE
 MAX_LOGO_BYTES = MEGABYTE
 MAX_ALT_LENGTH = 1500
-MAX_VIDEO_BYTES = 250 * MEGABYTE  # animated GIFs, too
+MAX_VIDEO_BYTES = 250 * MEGABYTE  # animated GIFs and sounds, too
+MAX_DOCUMENT_BYTES = 50 * MEGABYTE
+MAX_NAME_LENGTH = 120  # of a document or sound, before its extension
 
 # These limits are checked before decoding. Fractions of a megapixel or second are ignored, because
 # a "64 megapixel" camera produces 64.2.
@@ -15,6 +17,7 @@ MAX_MEGAPIXELS = 64
 MAX_VIDEO_MEGAPIXELS = 20  # a 6K screen
 MAX_VIDEO_TRACKS = 32
 MAX_VIDEO_SECONDS = 140  # as on X
+MAX_SOUND_MINUTES = 30
 MAX_FRAMES = 7500  # applies to an animation, and to a video that exceeds MAX_FRAME_RATE
 MAX_FRAME_RATE = 250
 MAX_ANIMATION_MEGAPIXELS = 10_000  # in all frames of a WebP, PNG or AVIF, which decode slowly
@@ -63,5 +66,5 @@ QUOTA_BYTES = 5000 * MEGABYTE
 MAX_ARCHIVE_BYTES = 2 * QUOTA_BYTES
 QUOTA_DAILY_BYTES = 1000 * MEGABYTE
 QUOTA_UPLOADS = 20_000
-QUOTA_WAITING_VIDEOS = 3
+QUOTA_WAITING_VIDEOS = 3  # sounds count as videos
 UNUSED_HOURS = 24  # an upload that no tweet, draft or profile uses is deleted after this time

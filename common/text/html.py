@@ -4,7 +4,7 @@ Both find mentions and hashtags in it by their classes.
 """
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from functools import lru_cache, partial
 from html import escape
 from typing import Any
@@ -75,6 +75,12 @@ def render_album_link(num_images: int, url: str) -> str:
     if num_images <= _IMAGES_SHOWN_ELSEWHERE:
         return ""
     return render_labelled_link(f"All {num_images} pictures", url)
+
+
+def render_document_links(names: Collection[str], url: str) -> str:
+    """Names a tweet's documents and links to its page, because only that page offers them."""
+    lines = "".join(f"{escape(name)}<br />" for name in names)
+    return f'<p>{lines}<a href="{escape(url)}">{escape(url)}</a></p>' if names else ""
 
 
 def profile_url(username: str, site: str) -> str:

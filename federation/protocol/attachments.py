@@ -38,12 +38,14 @@ def read_embeds(html: str, attached: Sequence[RemoteFile]) -> list[RemoteFile]:
     ]
 
 
-def find_video(attachments: Sequence[Json]) -> str:
-    """Returns the URL of the first video, or ""."""
+def find_recording(attachments: Sequence[Json]) -> str:
+    """Returns the URL of the first video, or else of the first sound, or ""."""
     urls = (
         read_attachment(attachment).url
+        for kind in ("video", "audio")
         for attachment in attachments
-        if _read_media_type(attachment).startswith("video/") or get_type(attachment, ["Video"])
+        if _read_media_type(attachment).startswith(f"{kind}/")
+        or get_type(attachment, [kind.title()])
     )
     return next(filter(None, urls), "")
 

@@ -22,7 +22,13 @@ from grpc_services.domain.audiences import UNRESTRICTED
 from grpc_services.domain.constants import FOLLOWERS, MENTIONED, PUBLIC, UNLISTED
 from hydration.shapes import Json
 
-_MEDIA_TYPES = {"jpg": "image/jpeg", "png": "image/png", "webp": "image/webp", "mp4": "video/mp4"}
+_MEDIA_TYPES = {
+    "jpg": "image/jpeg",
+    "png": "image/png",
+    "webp": "image/webp",
+    "mp4": "video/mp4",
+    "m4a": "audio/mp4",
+}
 
 
 class SharedEntry(NamedTuple):
@@ -86,6 +92,7 @@ def serialize_note(entry: SharedEntry) -> Json:
         "attachment": [
             _serialize_attachment(attachment, is_public=tweet.visibility in UNRESTRICTED)
             for attachment in tweet.media
+            if attachment.kind != "file"
         ],
         "tag": [
             *(_serialize_mention(entry, id) for id in mentioned_ids),
@@ -137,7 +144,7 @@ def _as_summary(warning: str) -> str:
 
 
 def _render_content(entry: SharedEntry) -> str:
-    """Renders the text. A poll, a quote and further pictures follow it, as text and a link."""
+    """Renders the text. A poll, a quote, further pictures and documents follow it as links."""
     tweet, site = entry.tweet, settings.SITE_URL
     entities = asdict(tweet.entities)
     urls = {id: actor.profile["url"] for id, actor in entry.actors.items()}
@@ -155,7 +162,10 @@ def _render_content(entry: SharedEntry) -> str:
         content += html.render_labelled_link(
             "RE", _url_of(entry, tweet.quote_of), css_class=css_class
         )
-    return content + html.render_album_link(len(tweet.media), _url_of(entry, tweet.id))
+    url = _url_of(entry, tweet.id)
+    names = [attachment.name for attachment in tweet.media if attachment.kind == "file"]
+    content += html.render_album_link(len(tweet.media) - len(names), url)
+    return content + html.render_document_links(names, url)
 
 
 def _url_of(entry: SharedEntry, tweet_id: int) -> str:
@@ -167,6 +177,10 @@ def _serialize_attachment(attachment: Attachment, *, is_public: bool) -> Json:
     document = serialize_image(url_of(attachment.url)) | {
         "type": "Document",
         "name": attachment.alt or None,
+    }
+    if attachment.kind == "audio":
+        return document
+    document |= {
         "blurhash": attachment.blurhash or None,
         "focalPoint": [attachment.focus_x, attachment.focus_y],
         "width": attachment.width,

@@ -15,7 +15,7 @@ from common.text.invisible import is_invisible, to_line
 from common.times import to_ms
 from federation.errors import Dropped
 from federation.protocol import polls, quotes, texts, uris
-from federation.protocol.attachments import find_video, read_attachment, read_embeds
+from federation.protocol.attachments import find_recording, read_attachment, read_embeds
 from federation.protocol.properties import (
     get_flag,
     get_prose,
@@ -123,8 +123,8 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
             text = f"{text}\n{url}".strip()
     files = [*{file.url: file for file in files if file.url}.values()][:MAX_FILES]
     if files and not any(file.is_image for file in files):
-        video_url = find_video(attachments)
-        files = [file._replace(is_image=file.url == video_url) for file in files]
+        recording_url = find_recording(attachments)
+        files = [file._replace(is_image=file.url == recording_url) for file in files]
     if not text and not files and not poll:
         text, has_warning = warning, False
         if not text or is_invisible(text):

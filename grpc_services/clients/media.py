@@ -19,6 +19,7 @@ rows alone decide whether an upload is in use, so a crash at any step leaves not
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import Any, Literal
 
 import msgspec
@@ -39,12 +40,14 @@ type Purpose = Literal["tweet", "avatar", "header"]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attachment:
-    """An image or video that is ready. New fields need a default: stored copies lack them."""
+    """An upload that is ready. New fields need a default: stored copies lack them."""
 
     id: int
     version: int = 0  # grows with each change
-    kind: str  # image, gif or video; the file of a gif is a video without sound
-    url: str  # the permanent path on this site; `serialize` gives the one for readers
+    kind: str  # image, gif, video, audio or file; a gif is a video without sound
+    # The permanent path on this site; `serialize` gives the one for readers. A document's path is
+    # no secret, because it checks the reader at each request.
+    url: str
     preview_url: str  # always an image
     width: int
     height: int
@@ -52,21 +55,26 @@ class Attachment:
     alt: str = ""
     focus_x: float = 0.0  # from -1 (left) to 1 (right)
     focus_y: float = 0.0  # from -1 (bottom) to 1 (top)
-    duration: float | None = None  # seconds; None for an image
+    duration: float | None = None  # seconds; None for an image or a document
+    name: str = ""  # only of a document or sound, with its extension
+    size: int | None = None  # in bytes; only of a document
 
     def serialize(self, *, is_public: bool = False) -> dict[str, Any]:
         """Returns the API's JSON. Its URLs expire, unless the upload is in a post for everybody."""
+        for_reader = partial(file_urls.for_reader, is_public=is_public)
         return {
             "id": str(self.id),
             "kind": self.kind,
-            "url": file_urls.for_reader(self.url, is_public=is_public),
-            "preview_url": file_urls.for_reader(self.preview_url, is_public=is_public),
+            "url": self.url if self.kind == "file" else for_reader(self.url),
+            "preview_url": file_urls.ICON_URLS.get(self.kind) or for_reader(self.preview_url),
             "width": self.width,
             "height": self.height,
             "blurhash": self.blurhash,
             "alt": self.alt,
             "focus": {"x": self.focus_x, "y": self.focus_y},
             "duration": self.duration,
+            "name": self.name,
+            "size": self.size,
         }
 
 

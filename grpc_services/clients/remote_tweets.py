@@ -31,7 +31,7 @@ class RemoteMention(NamedTuple):
 class RemoteFile(NamedTuple):
     url: str
     alt: str = ""
-    is_image: bool = False  # also the one video of a post without images, which is copied too
+    is_image: bool = False  # also the one video or sound of a post without images
 
 
 class RemotePost(NamedTuple):

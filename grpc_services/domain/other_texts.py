@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from common.documents import as_words
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.polls import Poll
 from grpc_services.domain.link_previews import LinkPreview
@@ -15,7 +16,7 @@ def list_other_texts(
 ) -> tuple[str, ...]:
     texts = (
         content_warning,
-        *(attachment.alt for attachment in media),
+        *(text for item in media for text in (item.alt, item.name, as_words(item.name))),
         *(poll.options if poll else ()),
     )
     return tuple(filter(None, (*texts, preview.title if preview else "")))

@@ -83,18 +83,23 @@ class FocalPointSerializer(ShapeSerializer):
     )
 
 
+_KIND_HELP = "image, video, gif (a video without sound that loops), audio, or file (a document)"
+
+
 class AttachmentSerializer(ShapeSerializer):  # describes `Attachment.serialize`
     shape = (
         Field("id", ID),
-        Field("kind", TEXT, help_text="image, video, or gif: a video without sound that loops"),
-        Field("url", TEXT, help_text=PATH_HELP),
-        Field("preview_url", TEXT, help_text="a small image"),
+        Field("kind", TEXT, help_text=_KIND_HELP),
+        Field("url", TEXT, help_text=f"{PATH_HELP}; for a document, a page that needs a log-in"),
+        Field("preview_url", TEXT, help_text="a small image; an icon for a document or sound"),
         Field("width", COUNT),
         Field("height", COUNT),
         Field("blurhash", TEXT_OR_EMPTY),
         Field("alt", TEXT_OR_EMPTY, help_text="the author's description"),
         Field("focus", Kind(None, FocalPointSerializer), help_text="stays visible in a crop"),
-        Field("duration", NUMBER, help_text="in seconds; null for an image", is_nullable=True),
+        Field("duration", NUMBER, help_text="in seconds, of a video or sound", is_nullable=True),
+        Field("name", TEXT_OR_EMPTY, help_text="of a document or sound, with its extension"),
+        Field("size", COUNT, help_text="in bytes, of a document", is_nullable=True),
     )
 
 

@@ -21,6 +21,8 @@ MIME_TYPES = [
         "image/avif",
     ),
     *("video/mp4", "video/quicktime", "video/webm"),
+    *("audio/mpeg", "audio/mp3", "audio/mp4", "audio/m4a", "audio/x-m4a", "audio/aac"),
+    *("audio/wav", "audio/wave", "audio/x-wav", "audio/ogg", "audio/flac", "audio/webm"),
 ]
 
 

@@ -14,7 +14,7 @@ from grpc_services.domain.constants import EVERYONE, GROUP, MENTIONED, PUBLIC, U
 from mastodon_api.entities.accounts import VISIBILITIES, Account, EmptyList, Visibility
 from mastodon_api.entities.cards import PreviewCard, serialize_card
 from mastodon_api.entities.filters import Filter, FilterResult, serialize_filter_results
-from mastodon_api.entities.media import MediaAttachment, serialize_attachment
+from mastodon_api.entities.media import MediaAttachment, list_document_names, serialize_attachments
 from mastodon_api.groups import slug_of
 from mastodon_api.ids import status_id
 from mastodon_api.names import QUOTE_POLICIES
@@ -272,7 +272,7 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
         "reblog": None,
         "application": None,
         "account": context.accounts[tweet["user_id"]],
-        "media_attachments": [serialize_attachment(media, site) for media in tweet["media"]],
+        "media_attachments": serialize_attachments(tweet["media"], site),
         "mentions": _serialize_mentions(tweet, site),
         "tags": [
             StatusTag(name=hashtag["tag"], url=html.tag_url(hashtag["tag"], site))
@@ -311,10 +311,12 @@ def _render_content(tweet: Tweet, url: str, site: str) -> str:
     content = render_text(tweet, tweet, site)
     if tweet["poll"] and tweet["poll"]["shows_voters"]:
         content += html.render_labelled_link("Others see your vote", url)
+    names = list_document_names(tweet["media"])
+    num_shown = len(tweet["media"]) - len(names)
     # A post from another site that runs this software has the line in its text already.
-    if f"All {len(tweet['media'])} pictures:" not in tweet["content"]:
-        content += html.render_album_link(len(tweet["media"]), url)
-    return content
+    if f"All {num_shown} pictures:" not in tweet["content"]:
+        content += html.render_album_link(num_shown, url)
+    return content + html.render_document_links(names, url)
 
 
 def _serialize_approval(tweet: Tweet, context: StatusContext) -> QuoteApproval:

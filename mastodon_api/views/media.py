@@ -53,7 +53,7 @@ def update(call: Call, id: str) -> MediaAttachment:
 def store(file: File[bytes], name: str, **options: str | None) -> Upload:
     """Uploads the file. If it is refused, the error refers to the parameter `name`."""
     try:
-        with uploads.stored(file) as key:
+        with uploads.stored(file) as key:  # without its name, the file cannot be a document
             uploaded = media.upload(key, **without_none(**options))["media"]
     except Invalid as error:
         if "file" not in error.fields:

@@ -100,6 +100,14 @@ def edit(call: Call, id: str) -> Status:
     # A request that has no text, or that has `media_attributes`, keeps them.
     if (descriptions or is_partial) and not (media_ids or params.has_list("media_ids")):
         media_ids = current_ids
+    # Apps never see the documents, so they cannot send them back.
+    unseen_ids = [
+        item["id"]
+        for item in tweet["media"]
+        if item["kind"] == "file" and item["id"] not in media_ids
+    ]
+    is_unchanged = media_ids == [id for id in current_ids if id not in unseen_ids]
+    media_ids = current_ids if is_unchanged else [*media_ids, *unseen_ids]
     keeps_text = tweet["content"] and is_partial
     needs_text = not (keeps_text or media_ids or tweet["quote_of"])
     changes = {"content_warning": "", **_read_texts(call, needs_text=needs_text)}

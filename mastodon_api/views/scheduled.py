@@ -15,7 +15,7 @@ from grpc_services.domain.constants import GROUP, narrowest
 from hydration.shapes import Json
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import VISIBILITIES, Visibility
-from mastodon_api.entities.media import MediaAttachment, serialize_attachment
+from mastodon_api.entities.media import MediaAttachment, serialize_attachments
 from mastodon_api.entities.statuses import is_sensitive
 from mastodon_api.groups import add_word
 from mastodon_api.ids import status_id
@@ -126,7 +126,7 @@ def _serialize(draft: Json, slugs: dict[str, str], site: str) -> ScheduledStatus
             "scheduled_at": None,
             "idempotency": None,
         },
-        "media_attachments": [serialize_attachment(media, site) for media in draft["media"]],
+        "media_attachments": serialize_attachments(draft["media"], site),
     }
 
 

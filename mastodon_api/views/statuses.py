@@ -5,10 +5,11 @@ from typing import TypedDict
 from django.conf import settings
 
 from common.http.pagination import MAX_LIMIT
+from common.text.html import render_document_links
 from federation import operations as federation
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, EmptyList
-from mastodon_api.entities.media import MediaAttachment, serialize_attachment
+from mastodon_api.entities.media import MediaAttachment, list_document_names, serialize_attachments
 from mastodon_api.entities.statuses import Status, is_sensitive, render_text
 from mastodon_api.groups import source_of
 from mastodon_api.ids import status_id
@@ -104,13 +105,14 @@ def _serialize_version(
     version: TweetVersion, tweet: Tweet, status: Status, site: str
 ) -> StatusEdit:
     options = [{"title": title} for title in version["poll_options"]]
+    documents = render_document_links(list_document_names(version["media"]), status["url"])
     return {
-        "content": render_text(version, tweet, site),
+        "content": render_text(version, tweet, site) + documents,
         "spoiler_text": warning_of(version),
         "sensitive": is_sensitive(version),
         "created_at": version["written_at"],
         "account": status["account"],
-        "media_attachments": [serialize_attachment(media, site) for media in version["media"]],
+        "media_attachments": serialize_attachments(version["media"], site),
         "emojis": [],
         "poll": {"options": options} if options else None,
     }

@@ -27,6 +27,8 @@ _TOO_LARGE_MESSAGES = {
     "picture": gettext_noop("is too large: a picture may have %(limit)s MB at most"),
     "animation": gettext_noop("is too large: an animation may have %(limit)s MB at most"),
     "video": gettext_noop("is too large: a video may have %(limit)s MB at most"),
+    "sound": gettext_noop("is too large: a sound may have %(limit)s MB at most"),
+    "document": gettext_noop("is too large: a document may have %(limit)s MB at most"),
 }
 
 _is_working = threading.Event()
@@ -51,7 +53,7 @@ def _run_job(job: dict[str, Any]) -> dict[str, Any]:
         return {"outage": f"{source} or {folder} is missing"}
     try:
         if job["task"] == "encode":
-            return asdict(_encode(source, folder))
+            return asdict(_encode(source, folder, job["kind"]))
         if job["task"] in ("page", "oembed"):
             return {"page": _read_page(source, folder, job)}
         if job["task"] == "preview":
@@ -59,6 +61,8 @@ def _run_job(job: dict[str, Any]) -> dict[str, Any]:
         if job["task"] == "logo":
             _check_bytes(source, limits.MAX_LOGO_BYTES, "logo")
             return {"images": logos.render(source, folder)}
+        if job["purpose"] == "tweet" and (other := _find_other(source, folder, job["extension"])):
+            return asdict(other)
         return asdict(_process(source, folder, job["purpose"], job["crop"]))
     except Refused as refusal:
         return {"refused": refusal.text, "values": refusal.values}
@@ -71,6 +75,38 @@ def _run_job(job: dict[str, Any]) -> dict[str, Any]:
         if not isinstance(error, OSError | ValueError | SyntaxError | EOFError | LookupError):
             traceback.print_exc()  # an unusual error type may be a bug in our code
         return {"refused": DAMAGED_MESSAGE}
+
+
+def _find_other(
+    source: Path, folder: Path, claimed_extension: str | None
+) -> Processed | Pending | None:
+    """Accepts a document or a sound. Returns None if `_process` decides about the file."""
+    format = formats.find(source)
+    if format and format not in formats.VIDEO_FORMATS:
+        return None
+    if format or claimed_extension is None:
+        return _find_sound(source)
+    from . import documents
+
+    if extension := documents.find_extension(source, claimed_extension):
+        _check_bytes(source, limits.MAX_DOCUMENT_BYTES, "document")
+        (link := folder / f"file{extension}").symlink_to(source)
+        return Processed("file", link)
+    if sound := _find_sound(source):
+        return sound
+    raise documents.explain_refusal(claimed_extension)
+
+
+def _find_sound(source: Path) -> Pending | None:
+    if not find_spec("av"):
+        return None
+    from . import sounds
+
+    if not sounds.is_sound(source):
+        return None
+    _check_bytes(source, limits.MAX_VIDEO_BYTES, "sound")
+    sounds.check(source)
+    return Pending("audio")
 
 
 def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Processed | Pending:
@@ -113,15 +149,16 @@ def _is_animation(source: Path, format: str) -> bool:
     return getattr(opening.open_image(source, format).image, "n_frames", 1) > 1
 
 
-def _encode(source: Path, folder: Path) -> Processed:
+def _encode(source: Path, folder: Path, kind: str) -> Processed:
     _require_ffmpeg()
-    from . import videos
+    from . import sounds, videos
 
-    os.nice(5)  # gives requests and images priority over video encoding
-    return videos.encode(source, folder)
+    os.nice(5)  # gives requests and images priority over encoding
+    encode = sounds.encode if kind == "audio" else videos.encode
+    return encode(source, folder)
 
 
-def _preview(source: Path, folder: Path) -> Path:
+def _preview(source: Path, folder: Path) -> Path | None:
     format = formats.detect(source)
     if format not in formats.VIDEO_FORMATS:
         return images.convert(source, format, folder, None, None).preview

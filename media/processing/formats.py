@@ -23,6 +23,13 @@ _NO_IMAGE_MESSAGE = gettext_noop("must be a picture (JPEG, PNG, GIF, WebP, AVIF,
 
 
 def detect(source: Path, *, takes_videos: bool = True) -> str:
+    if format := find(source):
+        return format
+    raise Refused(UNKNOWN_TYPE_MESSAGE if takes_videos else _NO_IMAGE_MESSAGE)
+
+
+def find(source: Path) -> str | None:
+    """Returns the format of an image or video, and None for any other file that is not empty."""
     with source.open("rb") as file:
         start = file.read(40)
     if not start:
@@ -30,4 +37,4 @@ def detect(source: Path, *, takes_videos: bool = True) -> str:
     for name, signature in _SIGNATURES.items():
         if re.match(signature, start, re.DOTALL):
             return name
-    raise Refused(UNKNOWN_TYPE_MESSAGE if takes_videos else _NO_IMAGE_MESSAGE)
+    return None

@@ -53,24 +53,30 @@ def process(
     *,
     purpose: str = "tweet",
     crop: Crop | None = None,
+    extension: str | None = None,
     wait_seconds: float | None = None,
 ) -> Processed | Pending:
-    """Converts an image into files in `folder`, or checks a video. Raises Refused or Busy.
+    """Converts an image into files in `folder`, or checks another file. Raises Refused or Busy.
 
-    Only a tweet's file may be a video or an animation. Only avatars and headers use `crop`.
-    `wait_seconds` replaces the usual limit on the wait for a free decoder.
+    Only a tweet's file may be anything but an image. Only avatars and headers use `crop`.
+    `extension` is that of the file's name, and None refuses all documents. `wait_seconds` replaces
+    the usual limit on the wait for a free decoder.
     """
-    job = {"task": "process", "purpose": purpose, "crop": crop}
+    job = {"task": "process", "purpose": purpose, "crop": crop, "extension": extension}
     response = _run_quick_job(job, source, folder, wait_seconds=wait_seconds)
     return Pending(**response) if response.keys() == {"kind"} else _result(response, folder)
 
 
-def encode_video(source: Path, folder: Path, seconds: float | None = None) -> Processed:
-    """Makes an MP4 and its poster in `folder`. This may take minutes. Raises Refused or Busy."""
+def encode_video(
+    source: Path, folder: Path, seconds: float | None = None, *, kind: str = "video"
+) -> Processed:
+    """Makes an MP4 and its poster in `folder`, or an M4A for the kind `audio`.
+
+    This may take minutes. Raises Refused or Busy.
+    """
     with closing(_Decoder()) as decoder:
-        response = decoder.run(
-            {"task": "encode"}, source, folder, seconds or limits.DECODER_VIDEO_SECONDS
-        )
+        job = {"task": "encode", "kind": kind}
+        response = decoder.run(job, source, folder, seconds or limits.DECODER_VIDEO_SECONDS)
     return _result(response, folder)
 
 
@@ -238,7 +244,7 @@ def _raise_failure(response: dict[str, Any]) -> None:
 def _result(response: dict[str, Any], folder: Path) -> Processed:
     _raise_failure(response)
     for name in ("file", "preview"):
-        response[name] = folder / Path(response[name]).name
+        response[name] = response[name] and folder / Path(response[name]).name
     return Processed(**response)
 
 

@@ -11,6 +11,7 @@ CONTENT_TYPES = {
     ".jpg": "image/jpeg",
     ".webp": "image/webp",
     ".mp4": "video/mp4",
+    ".m4a": "audio/mp4",
 }
 
 
@@ -20,7 +21,8 @@ def gettext_noop(text: str) -> str:
 
 
 UNKNOWN_TYPE_MESSAGE = gettext_noop(
-    "must be a picture (JPEG, PNG, GIF, WebP, AVIF, HEIC, BMP) or a video (MP4, MOV, WebM, MKV)"
+    "must be a picture (JPEG, PNG, GIF, WebP, AVIF, HEIC, BMP), a video (MP4, MOV, WebM, MKV) "
+    "or a sound (MP3, M4A, AAC, WAV, Ogg, FLAC)"
 )
 DAMAGED_MESSAGE = gettext_noop("is damaged or incomplete")
 
@@ -53,19 +55,19 @@ class Interrupted(Busy):
 
 @dataclass(frozen=True)
 class Pending:
-    """A video or an animation that passed the quick checks. It needs `encode_video`."""
+    """A video, animation or sound that passed the quick checks. It needs `encode_video`."""
 
-    kind: str  # gif or video
+    kind: str  # gif, video or audio
 
 
 @dataclass(frozen=True)
 class Processed:
-    kind: str  # image, gif or video
-    file: Path  # its suffix, like the preview's, is a key of CONTENT_TYPES
-    preview: Path
-    width: int
-    height: int
-    blurhash: str
+    kind: str  # image, gif, video, audio or file
+    file: Path  # its suffix is a key of CONTENT_TYPES, here or in `common.documents`
+    preview: Path | None = None  # None for a sound or a document
+    width: int = 0
+    height: int = 0
+    blurhash: str = ""
     duration: float | None = None  # seconds
     has_sound: bool = False
 

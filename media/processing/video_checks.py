@@ -1,6 +1,6 @@
 """Opens a video with FFmpeg, and checks it quickly enough for a request."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import BinaryIO
@@ -77,7 +77,7 @@ def open_video(
         raise Refused(UNKNOWN_TYPE_MESSAGE)
     with source.open("rb") as file:
         try:
-            container = _open_container(file, format)
+            container = open_container(file, format)
         except av.error.MemoryError:
             _check_tracks(file, format)
             raise
@@ -85,10 +85,12 @@ def open_video(
             yield container, _video_of(container), _audio_of(container)
 
 
-def _open_container(file: BinaryIO, format: str) -> InputContainer:
-    return av.open(
-        file, "r", format=format, options=_DECODER_OPTIONS, container_options=_CONTAINER_OPTIONS
-    )
+def open_container(
+    file: BinaryIO, format: str | None, *, choices: Sequence[str] = ()
+) -> InputContainer:
+    """Opens a file of this format. Without a format, FFmpeg may choose one of the `choices`."""
+    options = _CONTAINER_OPTIONS | {"format_whitelist": format or ",".join(choices)}
+    return av.open(file, "r", format=format, options=_DECODER_OPTIONS, container_options=options)
 
 
 def _check_tracks(file: BinaryIO, format: str) -> None:
@@ -97,7 +99,7 @@ def _check_tracks(file: BinaryIO, format: str) -> None:
     av.logging.set_level(av.logging.ERROR)
     try:
         with av.logging.Capture() as log, suppress(av.error.MemoryError):
-            _open_container(file, format).close()
+            open_container(file, format).close()
     finally:
         av.logging.set_level(None)
     if any("max_streams" in message for _level, _name, message in log):
@@ -137,10 +139,21 @@ def check_size(width: int, height: int) -> None:
         )
 
 
+def is_cover(stream: av.VideoStream) -> bool:
+    return bool(stream.disposition & av.stream.Disposition.attached_pic)
+
+
+def find_audio(container: InputContainer) -> av.AudioStream | None:
+    """Returns the first stream of sound whose decoder is allowed."""
+    for stream in container.streams.audio:
+        if stream.cctx and stream.cctx.name in _AUDIO_DECODERS:
+            return stream
+    return None
+
+
 def _video_of(container: InputContainer) -> av.VideoStream:
     for stream in container.streams.video:
-        is_cover = stream.disposition & av.stream.Disposition.attached_pic
-        if stream.cctx and stream.cctx.name in _VIDEO_DECODERS and not is_cover:
+        if stream.cctx and stream.cctx.name in _VIDEO_DECODERS and not is_cover(stream):
             stream.cctx.options = dict(_DECODER_OPTIONS)
             stream.cctx.thread_count = limits.DECODER_THREADS
             return stream
@@ -148,9 +161,7 @@ def _video_of(container: InputContainer) -> av.VideoStream:
 
 
 def _audio_of(container: InputContainer) -> av.AudioStream | None:
-    for stream in container.streams.audio:
-        if stream.cctx and stream.cctx.name in _AUDIO_DECODERS:
-            return stream
-    if container.streams.audio:
+    audio = find_audio(container)
+    if container.streams.audio and not audio:
         raise Refused(gettext_noop("has sound that this site cannot read; send it as MP4 with AAC"))
-    return None
+    return audio

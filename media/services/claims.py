@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from common.database.transactions import atomic
 from common.errors import Invalid
 from common.limits.media import MAX_PER_TWEET
+from grpc_services.domain.attachments import fit_together
 from media import permissions, selectors
 from media.models import Media, State
 from media.services.changes import BATCH_SIZE, change, rename
@@ -51,13 +52,13 @@ def _find_problem(ids: Sequence[int], own_uploads: dict[int, Media], purpose: st
             return _("must be uploaded with the purpose %(purpose)s") % {"purpose": purpose}
         if media.state != State.READY:
             return _(media.error) or _(
-                "the video is still being processed; try again when it is ready"
+                "the video or sound is still being processed; try again when it is ready"
             )
-    are_images = all(media.kind == "image" for media in own_uploads.values())
-    if len(ids) > (MAX_PER_TWEET if are_images else 1):
-        return _("must be at most %(limit)s images, or one video or animated GIF") % {
-            "limit": MAX_PER_TWEET
-        }
+    if not fit_together([media.kind for media in own_uploads.values()]):
+        problem = _(
+            "must be at most %(limit)s files; a video, GIF or sound combines only with documents"
+        )
+        return problem % {"limit": MAX_PER_TWEET}
     return None
 
 

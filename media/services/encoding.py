@@ -1,4 +1,4 @@
-"""Encodes the videos that wait in the table, one at a time in each worker.
+"""Encodes the videos that wait in the table, one at a time in each worker. A sound counts as one.
 
 A worker holds a lease on its video (`due_at`) and renews it. A worker that stops or dies abandons
 the video, and the next worker begins it again when the lease expires.
@@ -29,7 +29,7 @@ LEASE_DURATION = timedelta(seconds=30)
 # A video fails after this many attempts, in case it keeps crashing its worker.
 MAX_ATTEMPTS = 5
 # A member's video may have to wait for the file of a remote post, so that has these limits.
-_REMOTE_SECONDS = {"gif": 30, "video": 120}
+_REMOTE_SECONDS = {"gif": 30, "video": 120, "audio": 120}
 _MAX_REMOTE_VIDEO_ATTEMPTS = 2
 # Mastodon sends a GIF as a silent video, so one of up to this length plays in a loop.
 _MAX_GIF_SECONDS = 60
@@ -87,7 +87,7 @@ def take_next() -> Media | None:
 
 def encode(media: Media) -> None:
     """Encodes a leased video, marks it as ready or failed, and deletes the original upload."""
-    is_remote_video = media.is_remote and media.kind == "video"
+    is_remote_video = media.is_remote and media.kind != "gif"
     try:
         values = (
             _failure_values(media, _LOST_MESSAGE)
@@ -114,7 +114,7 @@ def _convert(media: Media) -> dict[str, Any]:
             log.error("%s is missing: all processes must share one storage", media.upload_key)
             return _failure_values(media, _LOST_MESSAGE)
         try:
-            result = processing.encode_video(source, folder, seconds)
+            result = processing.encode_video(source, folder, seconds, kind=media.kind)
         except processing.Refused as error:
             return _failure_values(media, f"the file {error}")
         if media.is_remote and not result.has_sound and (result.duration or 0) <= _MAX_GIF_SECONDS:

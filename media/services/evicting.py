@@ -1,4 +1,4 @@
-"""Removes the images and videos of remote posts. The posts then show links instead."""
+"""Removes the images, videos and sounds of remote posts. The posts then show links instead."""
 
 from collections.abc import Collection
 
@@ -37,9 +37,8 @@ def evict_oldest() -> None:
     """Enforces `FEDERATION_MEDIA_GB`."""
     max_bytes = settings.FEDERATION_MEDIA_GB * GIGABYTE
     if measure_bytes() > max_bytes / 2:
-        # Videos may fill only half, so that a few of them do not displace all images. A short
-        # silent one has the kind `gif`.
-        _evict_beyond(_select_stored().filter(kind__in=("video", "gif")), max_bytes / 2)
+        # Videos and sounds may fill only half, so that a few of them do not displace all images.
+        _evict_beyond(_select_stored().exclude(kind="image"), max_bytes / 2)
         _evict_beyond(_select_stored(), max_bytes)
 
 

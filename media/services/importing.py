@@ -15,12 +15,17 @@ _BUSY_SECONDS = 10
 def import_upload(file: ArchivedFile, *, user_id: int) -> Media:
     """Processes a file from an archive like an ordinary upload, and returns its row.
 
-    Raises `Invalid` for a refused file, and `TooMany` if the import should repeat the call later.
-    If an earlier import has already created the upload, its kind and focus are filled in.
+    Raises `Invalid` or `Forbidden` for a refused file, and `TooMany` if the import should repeat
+    the call later. If an earlier import has already created the upload, its kind and focus are
+    filled in.
     """
     try:
         media = uploading.upload(
-            file.upload_key, user_id=user_id, alt=file.alt, key=file.idempotency_key
+            file.upload_key,
+            user_id=user_id,
+            file_name=file.name or None,
+            alt=file.alt,
+            key=file.idempotency_key,
         )
     except Unavailable as error:
         # With `TooMany`, the import retries this call and need not read its archive again.

@@ -15,7 +15,8 @@ from media import processing
 from media.models import Media, State
 from media.services import bans, uploading
 
-MAX_WAITING_VIDEOS = 50  # beyond them, a remote post keeps the link to its video
+MAX_WAITING_VIDEOS = 50  # beyond them, a remote post keeps the link to its video or sound
+_RECORDINGS = ("video", "audio")
 # One decoder always stays free for the uploads of members.
 _slots = threading.Semaphore(media_limits.DECODERS - 1)
 
@@ -37,7 +38,8 @@ def upload_image(image: bytes, *, user_id: int, key: str, may_be_animated: bool)
         return UploadResult("banned")
     kinds = ["image"]
     if may_be_animated:
-        kinds += ["gif", "video"] if _count_waiting_videos() < MAX_WAITING_VIDEOS else ["gif"]
+        has_room = _count_waiting_videos() < MAX_WAITING_VIDEOS
+        kinds += ["gif", *_RECORDINGS] if has_room else ["gif"]
     try:
         with _admitted(image) as upload_key:
             media = uploading.upload(upload_key, user_id=user_id, key=key, remote_kinds=kinds)
@@ -60,7 +62,9 @@ def set_focus(media_id: int, x: float, y: float) -> None:
 
 
 def _count_waiting_videos() -> int:
-    return Media.objects.filter(state=State.PROCESSING, is_remote=True, kind="video").count()
+    return Media.objects.filter(
+        state=State.PROCESSING, is_remote=True, kind__in=_RECORDINGS
+    ).count()
 
 
 @contextmanager

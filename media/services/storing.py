@@ -21,8 +21,11 @@ def store(media: Media, result: Processed) -> dict[str, Any]:
     pruned with the row.
     """
     files.delete([media.file_key, media.preview_key])  # left by an earlier attempt
-    paths = {files.new_key(media.id, path.suffix): path for path in (result.file, result.preview)}
-    file_key, preview_key = paths
+    file_key = files.new_key(media.id, result.file.suffix)
+    paths, preview_key = {file_key: result.file}, ""
+    if result.preview:
+        preview_key = files.new_key(media.id, result.preview.suffix)
+        paths[preview_key] = result.preview
     in_progress(media).update(file_key=file_key, preview_key=preview_key)
     for key, path in paths.items():
         with path.open("rb") as content:
@@ -37,5 +40,5 @@ def store(media: Media, result: Processed) -> dict[str, Any]:
         "duration": result.duration,
         "blurhash": result.blurhash,
         "file_bytes": result.file.stat().st_size,
-        "preview_bytes": result.preview.stat().st_size,
+        "preview_bytes": result.preview.stat().st_size if result.preview else 0,
     }

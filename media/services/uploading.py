@@ -1,4 +1,4 @@
-"""Accepts an upload: converts an image at once, and leaves a video to the worker."""
+"""Accepts an upload: stores an image or document at once, and leaves the others to the worker."""
 
 import hashlib
 import logging
@@ -7,11 +7,13 @@ from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
 
+from django.conf import settings
 from django.db import IntegrityError
 from django.db.models import Count, F, Q, Sum
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from common import documents
 from common.database.transactions import atomic, lock, with_new_id
 from common.errors import OUTAGES, Invalid, TooMany, Unavailable
 from common.idempotency import check_key, reused_key
@@ -20,7 +22,8 @@ from common.languages import format_number
 from common.limits import media as limits
 from common.storage import uploads
 from common.storage.checksums import hash_file
-from media import files, processing, selectors
+from grpc_services.clients import accounts
+from media import files, permissions, processing, selectors
 from media.models import Media, State
 from media.services.bans import check_file
 from media.services.changes import remove
@@ -42,6 +45,7 @@ def upload(
     upload_key: str,
     *,
     user_id: int,
+    file_name: str | None = None,
     alt: str = "",
     purpose: str = "tweet",
     crop: str | None = None,
@@ -50,6 +54,8 @@ def upload(
     wait_seconds: float | None = None,
 ) -> Media:
     """Processes the file that is stored under `upload_key`, and returns its row.
+
+    A file without a `file_name` cannot be a document.
 
     A repeated idempotency `key` returns the earlier upload. For the file of a remote post,
     `remote_kinds` has the permitted kinds, and any other raises `UnwantedKind`. `wait_seconds`
@@ -70,11 +76,20 @@ def upload(
             _check_quotas(new_media)  # fails early; `_insert` checks again under a lock
             with refusing_as("file"):
                 result = processing.process(
-                    source, folder, purpose=purpose, crop=box, wait_seconds=wait_seconds
+                    source,
+                    folder,
+                    purpose=purpose,
+                    crop=box,
+                    extension=file_name and documents.extension_of(file_name),
+                    wait_seconds=wait_seconds,
                 )
             if remote_kinds and result.kind not in remote_kinds:
                 raise UnwantedKind(result.kind)
-            new_media.kind = result.kind
+            if result.kind == "file":
+                permissions.upload_document.check(
+                    registration=settings.REGISTRATION, is_moderator=accounts.is_moderator(user_id)
+                )
+            new_media.kind, new_media.name = result.kind, _name_of(result, file_name)
             if isinstance(result, processing.Pending):
                 uploads.ensure_stored(upload_key)
                 new_media.upload_key, new_media.file_bytes = upload_key, source.stat().st_size
@@ -85,6 +100,12 @@ def upload(
         with suppress(Unavailable):  # if this fails, the worker's sweep deletes the file
             files.delete([upload_key])
     return media
+
+
+def _name_of(result: processing.Processed | processing.Pending, file_name: str | None) -> str:
+    if isinstance(result, processing.Processed) and result.kind == "file":
+        return documents.make_name(file_name or "", result.file.suffix)
+    return documents.make_name(file_name, ".m4a") if file_name and result.kind == "audio" else ""
 
 
 def _read_crop(text: str, purpose: str) -> processing.Crop:
@@ -190,7 +211,7 @@ def _check_quotas(new_media: Media) -> None:
         )
     if new_media.upload_key and usage["videos"] >= limits.QUOTA_WAITING_VIDEOS:
         raise TooMany(
-            _("%(limit)s of your videos are being processed: wait for one")
+            _("%(limit)s of your videos or sounds are being processed: wait for one")
             % {"limit": limits.QUOTA_WAITING_VIDEOS},
             retry_after=10,
         )

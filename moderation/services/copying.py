@@ -72,22 +72,16 @@ def _add_earlier_media(
     """Adds the attachments that edits removed. `earlier_media` maps uploads to their tweets."""
     current_media_ids = {attachment.id for tweet in reported for attachment in tweet.media}
     by_tweet = {snapshot.tweet_id: snapshot for snapshot in snapshots}
-    for id, kind in _find_kinds(sorted(earlier_media.keys() - current_media_ids)).items():
-        by_tweet[earlier_media[id]].pictures.append({"id": id, "kind": kind, "alt": _REMOVED_ALT})
+    for item in _copy_uploads(sorted(earlier_media.keys() - current_media_ids)):
+        by_tweet[earlier_media[item["id"]]].pictures.append(item | {"alt": _REMOVED_ALT})
 
 
-def _find_kinds(media_ids: Sequence[int]) -> dict[int, str]:
-    """Returns each upload's kind.
-
-    While the media service is down, it returns `image` for all, so a video is shown as its poster
-    image.
-    """
+def _copy_uploads(media_ids: Sequence[int]) -> list[dict[str, Any]]:
+    """While the media service is down, all count as images, so a video is shown as its poster."""
     try:
-        return {
-            id: upload.kind for id, upload in media.get_attachments(media_ids).items() if upload
-        }
+        return _serialize_attachments(filter(None, media.get_attachments(media_ids).values()))
     except Unavailable:
-        return dict.fromkeys(media_ids, "image")
+        return [{"id": id, "kind": "image"} for id in media_ids]
 
 
 def copy_tweets(
@@ -221,4 +215,8 @@ def _attachments_of(tweet: Tweet) -> list[dict[str, Any]]:
 
 
 def _serialize_attachments(media: Iterable[Attachment]) -> list[dict[str, Any]]:
-    return [{"id": item.id, "kind": item.kind, "alt": item.alt} for item in media]
+    return [
+        {"id": item.id, "kind": item.kind, "alt": item.alt}
+        | ({"name": item.name} if item.name else {})
+        for item in media
+    ]

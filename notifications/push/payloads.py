@@ -39,6 +39,8 @@ _ATTACHMENTS = {
     "image": gettext_noop("An image"),
     "video": gettext_noop("A video"),
     "gif": gettext_noop("A GIF"),
+    "audio": gettext_noop("A sound"),
+    "file": gettext_noop("A document"),
 }
 _PAGES = {
     "follow_request": "/requests",

@@ -21,7 +21,7 @@ _OPERATOR_PATTERN = re.compile(
     rf"|since:(?P<since>{DAY_PATTERN})"
     rf"|after:(?P<after>{DAY_PATTERN})"
     rf"|(?:until|before):(?P<until>{DAY_PATTERN})"
-    r"|(?:has|filter):(?P<has>media|image|video|audio|link|embed|poll|quote)s?"
+    r"|(?:has|filter):(?P<has>media|image|video|audio|file|link|embed|poll|quote)s?"
     r"|is:(?P<is>reply|sensitive)"
     r"|lang(?:uage)?:(?P<lang>[a-z]{2,3})"
     r"|group:!?(?P<group>[a-z0-9-]+)"

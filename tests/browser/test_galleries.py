@@ -35,7 +35,7 @@ def test_a_phone_posts_ten_photos_in_order_and_edits_their_descriptions(
     page.get_by_role("link", name="Post", exact=True).click()
 
     choose(dialog, *map(stripes, COLOURS), stripes("pink"))
-    expect(page.locator(".toast")).to_contain_text("up to 10 pictures")
+    expect(page.locator(".toast")).to_contain_text("up to 10 files")
     describe(dialog, LONG_ALTS)
     wait_until_ready(dialog, 10)
     page.screenshot(path=tmp_path / "composer.png")

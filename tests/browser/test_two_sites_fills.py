@@ -10,7 +10,7 @@ from tests.browser.test_two_sites import (  # noqa: F401 fixtures
     open_when_it_has,
     sites,
 )
-from tests.support.samples.media import video
+from tests.support.samples.media import sound, video
 
 pytestmark = [pytest.mark.browser, pytest.mark.demo, pytest.mark.long]
 
@@ -40,3 +40,20 @@ def test_earlier_posts_replies_and_a_video_arrive(sites, open_phone, shots) -> N
     alice.look("filled-thread")
     alice.page.get_by_role("link", name="Show it").click()
     expect(alice.visitor.tweet("I do")).to_be_visible()
+
+
+def test_a_sound_arrives(sites, open_phone, shots) -> None:  # noqa: F811
+    alice, dora = (Member(open_phone, site, shots) for site in sites)
+    dora.page.goto("/home")
+    dora.page.get_by_label("What is happening?").click()
+    file = {"name": "Alto.mp3", "mimeType": "audio/mpeg", "buffer": sound()}
+    dora.page.locator(".composer [type=file]").first.set_input_files(file)
+    expect(dora.page.locator("[data-state=ready]")).to_be_visible(timeout=WAIT_SECONDS * 1000)
+    dora.visitor.post("Our rehearsal")
+
+    alice.search(dora.handle)
+    open_when_it_has(alice.page, f"/{dora.handle}", "<audio")
+
+    url = alice.page.locator("audio").get_attribute("src")
+    assert url.startswith("/media/files/")
+    alice.page.evaluate("document.querySelector('audio').play()")

@@ -92,6 +92,15 @@ def check_sharing(message: Tweet, contacts: Mapping[int, Contact]) -> None:
         consent.check_message(message, contacts.keys())
 
 
+def check_documents(tweet: Tweet) -> None:
+    """Refuses a direct message with a document to a remote person, who cannot log in to get it."""
+    if tweet.visibility == MENTIONED and any(item.kind == "file" for item in tweet.media):
+        contacts = get_contacts(tweet.recipient_ids, viewer_id=tweet.user_id)
+        if any(contact.is_remote for contact in contacts.values()):
+            problem = _("a document cannot be sent to somebody on another server")
+            raise Invalid.of_field("media_ids", problem)
+
+
 def find_unreachable(contacts: Mapping[int, Contact], chat_id: int) -> set[int]:
     """Returns the chat's members who cannot receive a direct message from the sender.
 

@@ -28,7 +28,7 @@ class TagsField(CommaListField):
 
 
 class TimelineQuery(BoundedQuery):
-    only = OptionField(["media"], required=False, help_text="the tweets with images or a video")
+    only = OptionField(["media"], required=False, help_text="the tweets with attachments")
 
 
 class PublicQuery(TimelineQuery):

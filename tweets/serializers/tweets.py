@@ -206,7 +206,7 @@ class PostBody(EditBody, PolicyBody):
         child=IdField(),
         required=False,
         max_length=MAX_PER_TWEET,
-        help_text="your unused uploads from `POST /media`: images, or one video or animated GIF",
+        help_text="your unused uploads from `POST /media`: documents, and images or one other file",
     )
 
 

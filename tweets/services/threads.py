@@ -163,8 +163,10 @@ def _with_recipients(message: TweetRecord, *, previous: TweetRecord | None) -> T
         and previous.recipient_ids
         and not find_mentioned_names(message.content, with_attached=True)
     ):
-        return replace(message, addressed_ids=previous.recipient_ids)
-    addressing.check_mentioned(message)
+        message = replace(message, addressed_ids=previous.recipient_ids)
+        addressing.check_documents(message)
+    else:
+        addressing.check_mentioned(message)
     return message
 
 

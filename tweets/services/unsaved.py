@@ -20,6 +20,7 @@ from grpc_services.domain.group_writers import check_may_write
 from hydration.visibility import People
 from tweets import selectors
 from tweets.rules import consent, policies
+from tweets.rules.addressing import check_documents
 from tweets.rules.audience import default_visibility
 from tweets.rules.groups import choose_group
 from tweets.rules.polls import PollRequest, start_poll
@@ -129,9 +130,10 @@ def fill_dependent_fields(
     entities = entities_of(tweet.content, mentions)
     if media_ids := options.get("media_ids"):
         tweet = replace(tweet, media=media.claim(media_ids, owner_id=user_id, purpose="tweet"))
-    if visibility == tweet.visibility and entities == tweet.entities:
-        return tweet  # most tweets are unchanged, so skip the copy
-    return replace(tweet, visibility=visibility, entities=entities)
+    if visibility != tweet.visibility or entities != tweet.entities:  # most tweets need no copy
+        tweet = replace(tweet, visibility=visibility, entities=entities)
+    check_documents(tweet)
+    return tweet
 
 
 def _choose_visibility(

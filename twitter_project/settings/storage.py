@@ -35,7 +35,8 @@ if S3_BUCKET:
 UPLOADS_STAY_IN_PROCESS = not env.str("MEDIA_GRPC", "")
 # The paths whose responses are read from the storage. They are served by a separate thread pool.
 FILE_PATHS = (
-    r"^/(media/files/|users/me/export$|settings/data/export$)|/media/media/\d+/(file|reported)/$"
+    r"^/(media/files/|media/\d+/file$|documents/|users/me/export$|settings/data/export$)"
+    r"|/media/media/\d+/(file|reported)/$"
 )
 
 # Functions that check whether a sample of the stored files has rows in the database. They tell

@@ -8,6 +8,7 @@ from django.db.models import QuerySet
 
 from accounts.models import User
 from accounts.services.profile_images import refresh_profile_images
+from common.file_urls import ICON_URLS
 from common.storage import uploads
 from grpc_services.clients import accounts
 from grpc_services.clients import media as client
@@ -166,10 +167,10 @@ def _is_recorded(use: selectors.Use, media: Media) -> bool:
 
 def _find_lost_files(media: Media) -> list[Finding]:
     subject, size = f"picture {media.id}", files.find_size(media.file_key)
-    preview_size = files.find_size(media.preview_key)
+    preview_size = files.find_size(media.preview_key) if media.preview_key else None
     remedy = f"(copy {media.file_key} from a backup, or remove the picture in the admin)"
     if size == media.file_bytes:
-        is_whole = preview_size == media.preview_bytes
+        is_whole = media.kind in ICON_URLS or preview_size == media.preview_bytes
         return [] if is_whole else [Finding(subject, _NO_PREVIEW, media.id)]
     if size is not None:
         return [Finding(subject, _DAMAGED, media.id, detail=remedy)]

@@ -132,7 +132,7 @@ def refuse_known_admin() -> None:
 def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
     """Writes the demo in one transaction per database, and cleans up after interrupted runs."""
     # These modules load Pillow, which a start without seeding does not need.
-    from upkeep.seeding import demo_images, demo_links
+    from upkeep.seeding import demo_documents, demo_images, demo_links
 
     people, threads = read()
     _refuse_taken(people)
@@ -152,8 +152,10 @@ def write(now: datetime, progress: Progress, *, with_admin: bool) -> None:
 
     task = progress.add_task("demo data", total=6)
     media_rows, contents = demo_images.attach(users, tweets)
+    document, document_content = demo_documents.attach(tweets)
+    media_rows.append(document)
     links = demo_links.attach(tweets)
-    contents |= links.contents
+    contents |= links.contents | {document.file_key: document_content}
     user_ids = [user.id for user in users.values()]
     with journal.recorded(user_ids, contents) as earlier_ids, atomic("accounts"):
         for key, content in contents.items():

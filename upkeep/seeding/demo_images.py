@@ -104,6 +104,7 @@ def encode(image: Image.Image, row: Media) -> dict[str, bytes]:
     """Encodes the image and fills in the row's metadata. Returns the files' contents by key."""
     with files.work_folder() as folder:
         result = images.write(image, folder, is_drawing=True)
+        assert result.preview
         file, preview = result.file.read_bytes(), result.preview.read_bytes()
     row.file_key, row.file_bytes = files.new_key(row.id, result.file.suffix), len(file)
     row.preview_key, row.preview_bytes = files.new_key(row.id, result.preview.suffix), len(preview)

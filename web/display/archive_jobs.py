@@ -3,11 +3,12 @@
 import re
 from datetime import date
 
-from django.utils.formats import date_format, number_format
+from django.utils.formats import date_format
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext, pgettext_lazy
 
 from hydration.shapes import Json
+from web.display.sizes import format_size
 
 _CONTENT_LABELS = {
     "tweets": gettext_lazy("Posts"),
@@ -41,7 +42,7 @@ def describe_job(job: Json) -> Json:
     return job | {
         "label": _CONTENT_LABELS.get(job["content"]) or pgettext("noun", "Archive"),
         "error": error and _(error),
-        "size_label": download and _format_size(download["size"]),
+        "size_label": download and format_size(download["size"]),
     }
 
 
@@ -63,13 +64,3 @@ def _describe_place(where: str) -> str:
             return line
         return f"{_FILE_LABELS.get(place['file'], _CONTENT_LABELS['tweets'])}, {line}"
     return _("the file")
-
-
-def _format_size(num_bytes: int) -> str:
-    if num_bytes >= 10**9:
-        text, unit = _("%(size)s GB"), 10**9
-    elif num_bytes >= 10**6:
-        text, unit = _("%(size)s MB"), 10**6
-    else:
-        text, unit = _("%(size)s kB"), 10**3
-    return text % {"size": number_format(f"{num_bytes / unit:.1f}")}

@@ -42,7 +42,7 @@ def upload_file(file: Any, **options: Any) -> Upload:
     """
     try:
         with uploads.stored(file) as key:
-            upload = media.upload(file=key, **options)["media"]
+            upload = media.upload(file=key, file_name=file.name, **options)["media"]
     except Invalid as error:
         if "file" not in error.fields:
             raise
@@ -57,8 +57,8 @@ def list_attachments(form: QueryDict) -> list[Json]:
     attachments = [{"id": id, "alt": _clean(alt)} for id, alt in pairs if id not in removed]
     if len(attachments) > MAX_PER_TWEET:
         problem = ngettext(
-            "a post has at most %(num)s picture",
-            "a post has at most %(num)s pictures",
+            "a post has at most %(num)s attachment",
+            "a post has at most %(num)s attachments",
             MAX_PER_TWEET,
         )
         raise Invalid(problem % {"num": MAX_PER_TWEET})
@@ -93,14 +93,14 @@ def save_alt_texts(attachments: list[Json]) -> None:
         try:
             upload = media.get_media(attachment["id"])["media"]
         except NotFound:
-            problem = _("picture %(number)s has expired: remove it, and add it again")
+            problem = _("attachment %(number)s has expired: remove it, and add it again")
             raise Invalid(problem % {"number": number}) from None
         if upload["state"] == "failed":
             stored_problem = upload["error"] or ""
             raise Invalid(_(stored_problem))
         if upload["state"] == "processing":
             raise Invalid(
-                _("your video or GIF is still being processed: send this again in a moment")
+                _("your video, GIF or sound is still being processed: send this again in a moment")
             )
         if (upload["alt"] or "") != attachment["alt"]:
             media.update_media(attachment["id"], alt=attachment["alt"])
@@ -111,21 +111,18 @@ def attachments_context(form: QueryDict, attachments: list[Json]) -> Json:
     typed_alts = [_clean(form.get(f"alt_{number}", "")) for number in _FILE_FIELD_NUMBERS]
     used_alts = {attachment["alt"] for attachment in attachments}
     return {
-        "attachments": [
-            attachment | {"preview_url": find_preview_url(attachment["id"])}
-            for attachment in attachments
-        ],
+        "attachments": [attachment | find_looks(attachment["id"]) for attachment in attachments],
         "alts": [alt for alt in typed_alts if alt and alt not in used_alts],
     }
 
 
-def find_preview_url(media_id: str) -> str | None:
-    """Returns an upload's preview URL, or None on an error, so that the form still renders."""
+def find_looks(media_id: str) -> Json:
+    """Returns an upload's `preview_url` and `name`. An error empties them, so the form renders."""
     try:
-        url: str | None = media.get_media(media_id)["media"]["preview_url"]
+        upload = media.get_media(media_id)["media"]
     except ServiceError:
-        return None
-    return url
+        return {"preview_url": None, "name": ""}
+    return {"preview_url": upload["preview_url"], "name": upload["name"]}
 
 
 def _clean(alt: str) -> str:

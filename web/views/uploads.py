@@ -1,4 +1,6 @@
-"""Receives uploads from the pages' scripts, which have a session but no API access token."""
+"""Uploads and downloads for browsers, which have a session but no API access token."""
+
+from typing import cast
 
 from django.http import HttpResponse, JsonResponse
 from django.utils.translation import gettext as _
@@ -29,3 +31,9 @@ def upload(request: Request) -> HttpResponse:
 @signed_in
 def state(request: Request, media_id: int) -> HttpResponse:
     return JsonResponse(media.get_media(str(media_id)))
+
+
+@signed_in
+def document(request: Request, media_id: int, extension: str) -> HttpResponse:
+    """The extension only tells people and phones what the link leads to."""
+    return cast(HttpResponse, media.send_document(request, str(media_id)))

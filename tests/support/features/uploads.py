@@ -14,7 +14,8 @@ from common.ids import new_id
 from common.limits import media as limits
 from media import files
 from media.models import Media, State
-from media.services import claims, pruning
+from media.services import claims, encoding, pruning
+from tests.support.samples.documents import PDF
 
 
 def tiny_image(*colours: str) -> bytes:
@@ -50,6 +51,27 @@ def make_image(user_id: int, **values: Any) -> Media:
         unused_since=timezone.now(),
         **{"purpose": "tweet", "state": State.READY, "kind": "image", **values},
     )
+
+
+def make_document(user_id: int, name: str = "Minutes.pdf", content: bytes = PDF) -> Media:
+    """Creates an unused document."""
+    id = new_id()
+    return Media.objects.create(
+        id=id,
+        user_id=user_id,
+        name=name,
+        file_key=files.save(files.new_key(id, ".pdf"), BytesIO(content)),
+        file_bytes=len(content),
+        unused_since=timezone.now(),
+        purpose="tweet",
+        state=State.READY,
+        kind="file",
+    )
+
+
+def encode_waiting() -> None:
+    while waiting := encoding.take_next():
+        encoding.encode(waiting)
 
 
 def post_image(client: APIClient, image: Media, **fields: str) -> dict[str, Any]:

@@ -135,6 +135,22 @@ def video(
     return file.getvalue()
 
 
+def sound(format="mp3", codec="libmp3lame", *, seconds=1, rate=48_000, has_cover=False):
+    """Returns a tone with tags. `format` is the name of FFmpeg's muxer."""
+    file = io.BytesIO()
+    with av.open(file, "w", format=format) as output:
+        output.metadata.update(title=PLACE, artist=PLACE)
+        audio = output.add_stream(codec, rate, layout="mono")
+        if has_cover:
+            cover = output.add_stream("mjpeg", width=48, height=32, pix_fmt="yuvj420p")
+            cover.disposition = av.stream.Disposition.attached_pic
+            output.mux(cover.encode(av.VideoFrame.from_image(card((48, 32)))) + cover.encode(None))
+        tone = _tone(seconds * rate / 48_000)
+        tone.sample_rate = rate
+        output.mux(audio.encode(tone) + audio.encode(None))
+    return file.getvalue()
+
+
 def half(data):
     return data[: len(data) // 2]
 

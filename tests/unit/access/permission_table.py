@@ -206,6 +206,7 @@ POST    /suspension/actions/<action_id>/answer              401     401    401  
 POST    /media                                              401     200    200    401        200
 GET     /media/<media_id>                                   401     200    404    401        404
 PATCH   /media/<media_id>                                   401     200    404    401        404
+GET     /media/<media_id>/file                              401     200    404    401        404
 POST    /media/link-previews                                401     200    200    401        200
 GET     /media/files/<file_name>                            200     200    200    200        200
 

@@ -26,6 +26,7 @@ accounts.Calls/accounts.find_username_owners         401     found    found    n
 accounts.Calls/accounts.get_relations                401     found    none     none       none
 accounts.Calls/accounts.get_site_name_and_icon       401     found    found    found      found
 accounts.Calls/accounts.get_users                    401     found    found    none       found
+accounts.Calls/accounts.is_moderator                 401     none     none     none       found
 accounts.Calls/accounts.list_following_ids           401     found    none     none       none
 accounts.Calls/accounts.refresh_profile_images       401     none     none     none       none
 accounts.Calls/accounts.remove_follows               401     none     none     none       none

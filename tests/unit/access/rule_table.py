@@ -320,6 +320,14 @@ grpc_services.write_in_group is_member=yes is_archived=yes            forbidden
 grpc_services.write_in_group is_member=no is_archived=no              forbidden
 media.upload_file            is_banned=no                             allowed
 media.upload_file            is_banned=yes                            invalid
+media.upload_document        registration=open is_moderator=no        forbidden
+media.upload_document        registration=open is_moderator=yes       allowed
+media.upload_document        registration=approval is_moderator=no    allowed
+media.upload_document        registration=closed is_moderator=no      allowed
+media.download_document      is_reader=yes state=ready is_hidden=no   allowed
+media.download_document      is_reader=no state=ready is_hidden=no    not_found
+media.download_document      is_reader=yes state=ready is_hidden=yes  not_found
+media.download_document      is_reader=yes state=removed is_hidden=no not_found
 media.edit_alt_text_in_direct_message    is_under_block=no                        allowed
 media.edit_alt_text_in_direct_message    is_under_block=yes                       forbidden
 media.load_file              knows_name=yes state=ready is_hidden=no  allowed

@@ -1,4 +1,4 @@
-"""After any steps, no output has a word or a picture of a group that its receiver cannot read.
+"""After any steps, no output has a word or a file of a group that its receiver cannot read.
 
 The model knows only who may read each group. Each text holds its own secret.
 """
@@ -41,7 +41,7 @@ from tests.support.features.mailbox import deliver
 from tests.support.features.moderation import make_moderator
 from tests.support.features.push import PushService
 from tests.support.features.search import INDICES
-from tests.support.features.uploads import make_image
+from tests.support.features.uploads import make_document, make_image
 from tests.support.servers import peers
 from tests.support.servers.certificates import Authority
 from tests.support.servers.loopback_sites import Site
@@ -53,7 +53,7 @@ LOCAL = ("leader", "member", "follower", "mentioned", "moderator", "administrato
 ANONYMOUS = "anonymous"
 _SECRET_PATTERN = re.compile(r"zq\d+z|(?<=/media/files/)\d+")
 # The only routes that show authors what they can no longer read.
-_OWN_PATTERN = re.compile(r"drafts|scheduled|/media/\d+$|^export$")
+_OWN_PATTERN = re.compile(r"drafts|scheduled|/media/\d+(/file)?$|^/documents/|^export$")
 _numbers = count()
 
 person = st.sampled_from(LOCAL)
@@ -132,6 +132,7 @@ class Groups(RuleBasedStateMachine):
         """Every example has a former member, whose post the others have answered and marked."""
         self.post("member", 0, way, "picture")
         self.post("leader", 1, "api", "poll")
+        self.post("leader", 0, way, "document")
         self.reply("leader", 0, way)
         for name in LOCAL[:3]:
             self.bookmark(name, 0)
@@ -163,7 +164,12 @@ class Groups(RuleBasedStateMachine):
         self.viewers["leader"].api.patch(f"/groups/{self.groups[1].id}", {"is_closed": True})
         self.closed.add(1)
 
-    @rule(name=author, group=group, way=way, extra=st.sampled_from(["", "picture", "poll"]))
+    @rule(
+        name=author,
+        group=group,
+        way=way,
+        extra=st.sampled_from(["", "picture", "document", "poll"]),
+    )
     def post(self, name: str, group: int, way: str, extra: str) -> None:
         self._write(name, group, way, extra=extra)
 
@@ -280,7 +286,7 @@ class Groups(RuleBasedStateMachine):
             "users": [user.id for user in authors],
             "groups": [group.id for group in self.groups],
             "slugs": [group.slug for group in self.groups],
-            "media": self.media_ids[:2],
+            "media": self.media_ids[:3],
             "drafts": Draft.objects.values_list("id", flat=True)[:2],
             "likes": Like.objects.filter(tweet_id=posts[0].id).values_list("id", flat=True)[:1],
             "events": OutboxEvent.objects.filter(body__contains="hush").values_list(
@@ -337,6 +343,10 @@ class Groups(RuleBasedStateMachine):
         if extra == "picture":
             self.media_ids.append(id := make_image(viewer.person.id, alt=detail).id)
             self.secrets[str(id)], media_ids = (group, name), [str(id)]
+        if extra == "document":  # its name and its content are secrets
+            document = make_document(viewer.person.id, f"{detail}.pdf", detail.encode())
+            self.media_ids.append(document.id)
+            media_ids = [str(document.id)]
         if way == "api":
             body: dict[str, Any] = {"content": text, "content_warning": warning}
             body |= {"media_ids": media_ids} | ({"poll": {"options": options}} if options else {})

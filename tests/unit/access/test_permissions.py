@@ -47,7 +47,7 @@ from tests.support.features.drafts import body_of, later
 from tests.support.features.groups import make_group
 from tests.support.features.jobs import make_export, start_import
 from tests.support.features.notifications import add_request
-from tests.support.features.uploads import make_image, send_file
+from tests.support.features.uploads import make_document, make_image, send_file
 from tests.support.rollback import rolled_back
 from tests.unit.access import admin_table, permission_table
 from tests.unit.access.permission_table import ROLES
@@ -168,6 +168,7 @@ class Scenario:
         self.team = make_group(self.owner)
         self.export = make_export(self.owner.id)
         self.picture = make_image(self.owner.id)
+        self.document = make_document(self.owner.id)
         self.avatar = make_image(self.owner.id, purpose="avatar")
         case = Case.objects.create(id=self.owner.id, username="owner")
         self.action = case.actions.create(id=1, kind="warn")
@@ -245,6 +246,7 @@ class Scenario:
     def fill(self, route: str) -> str:
         """Puts the owner's objects into it."""
         values = {
+            "<media_id>/file": f"{self.document.id}/file",
             "<name>": self.owner.username,
             "<tweet_id>": str(self.tweet.id),
             "<draft_id>": str(self.draft.id),

@@ -223,7 +223,7 @@ def test_photos_come_along_once_and_in_order(alice):
     )
     for _ in range(2):
         _, [cause] = import_file(alice, archive)
-        assert cause.startswith("a picture or video is left out: it ")
+        assert cause.startswith("an attachment is left out: it ")
     assert stored() == ["look https://x.com/a/status/1/photo/1"]
     assert [one.width for one in media.load(stored("media")[0])] == [90, 60]
     assert Media.objects.count() == 2
@@ -276,7 +276,7 @@ def test_a_tweet_whose_only_picture_is_refused_links_to_it(alice):
     tweet = x_photos(1, "a.jpg")
     tweet["tweet"]["full_text"] = "https://t.co/pic"
     files = {"data/tweets.js": x_file(tweet), "data/tweets_media/1-a.jpg": ""}
-    assert import_file(alice, zipped(files)) == (1, ["a picture or video is left out: it is empty"])
+    assert import_file(alice, zipped(files)) == (1, ["an attachment is left out: it is empty"])
     assert stored() == ["https://x.com/a/status/1/photo/1"]
 
 

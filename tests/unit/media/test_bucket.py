@@ -31,6 +31,7 @@ from tests.support.commands import ROOT
 from tests.support.features.jobs import run_jobs, start_import
 from tests.support.features.uploads import send_file, tiny_image
 from tests.support.samples.archives import x_file, x_tweet
+from tests.support.samples.documents import BY_EXTENSION
 from tests.support.servers.seaweedfs import ADMIN, UNLISTING, connect, seaweedfs, variables  # noqa: F401
 from tests.support.settings import read_settings
 from upkeep.doctor.findings import Finding
@@ -95,6 +96,16 @@ def test_the_requests_of_an_upload_and_of_a_view(
     assert author.get(url).getvalue()
 
     assert requests == [*expected, "GetObject"]
+
+
+def test_each_document_returns_byte_for_byte(
+    bucket: Bucket, author: APIClient, settings: Any
+) -> None:
+    settings.REGISTRATION = "closed"
+    for extension, content in BY_EXTENSION.items():
+        id = send_file(author, content, file_name=f"a{extension}").json()["media"]["id"]
+
+        assert author.get(f"/media/{id}/file").getvalue() == content
 
 
 def test_a_large_import_is_not_copied(bucket: Bucket, author: APIClient) -> None:

@@ -32,7 +32,7 @@ def test_a_claim_refuses_what_a_tweet_cannot_have(alice: User, bob: User) -> Non
         "twice": [own()] * 2,
         "purpose tweet": [own(purpose="avatar")],
         "still being processed": [own(state=State.PROCESSING)],
-        "one video": [own(), own(kind="video")],
+        "a video": [own(), own(kind="video")],
         "at most 10": [own() for _ in range(11)],
     }
     for problem, rows in refused.items():

@@ -9,6 +9,7 @@ from search.index import Position, current_hour, index
 from search.resolving import resolve
 from tests.support.features.groups import add, make_group, post_to, remove
 from tests.support.features.timelines import Person
+from tests.support.features.uploads import make_document, make_image
 from tests.support.fixture_types import Drain
 
 Find = Callable[[Person, str], list[tuple[int, float]]]
@@ -59,3 +60,17 @@ def test_a_newcomer_finds_what_a_former_member_does_not(
     assert [hit[0] for hit in find(Person(carol), "boat group:Juniors")] == [id]
     [tweet] = Person(carol).client.get("/search?q=boat").json()["results"]
     assert tweet["group"]["slug"] == "juniors"
+
+
+def test_a_documents_name_finds_its_post_for_the_members_only(
+    find: Find, juniors: MemberGroup, leader: Person, member: Person, carol: User
+) -> None:
+    document = make_document(leader.id, "Minutes_2026-03.pdf")
+    id = leader.post("", group_id=str(juniors.id), media_ids=[str(document.id)])
+    sound = leader.post("", media_ids=[str(make_image(leader.id, kind="audio").id)])
+
+    for text in ("minutes", "minutes 2026", "Minutes_2026-03.pdf", "group:juniors has:file"):
+        assert [hit[0] for hit in find(member, text)] == [id], text
+        assert find(Person(carol), text) == []
+    assert [hit[0] for hit in find(member, "has:audio")] == [sound]
+    assert find(member, "has:video") == []

@@ -48,6 +48,7 @@ def fill(route: str, author: User) -> str:
         "<tweet:tweet_id>": str(tweet.id),
         "<draft:draft_id>": "1",
         "<int:media_id>": "1",
+        "<slug:extension>": "pdf",
         "<int:filter_id>": "1",
         "<int:list_id>": "1",
         "<int:chat_id>": "1",

@@ -289,6 +289,8 @@ def _edit(known_post: KnownPost, post: RemotePost) -> int:
         if tweet.is_preview_removed and not row.is_preview_removed:
             decline_previews([row])
         media_column = remote_files.dump_media(files, copies)
+        if media.load(media_column) == media.load(row.media):  # older copies have fewer fields
+            media_column = row.media
         _write_changes(row, tweet, media_column)
         if media_column != row.media:
             images.publish_change(id, old_files, files)

@@ -26,6 +26,6 @@ export function hide(tweet, reason) {
   if (tweet.classList.contains("gone")) return;
   if (tweet.contains(document.activeElement)) tweet.focus({ preventScroll: true });
   tweet.classList.add("gone");
-  for (const video of tweet.querySelectorAll("video")) video.remove(); // stops playback
+  for (const player of tweet.querySelectorAll("video, audio")) player.remove(); // stops playback
   tweet.append(Object.assign(document.createElement("p"), { className: "reason", textContent: reason }));
 }

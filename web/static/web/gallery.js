@@ -20,5 +20,13 @@ export function startGalleries() {
   const main = document.querySelector("main");
   watchVideos();
   new MutationObserver(watchVideos).observe(main, { childList: true, subtree: true });
-  main.addEventListener("error", ({ target }) => target.closest(".gallery") && reloadCard(target, target.src), true);
+  main.addEventListener("error", ({ target }) => target.closest(".gallery, audio") && reloadCard(target, target.src), true);
+  main.addEventListener("play", ({ target }) => target.matches("audio") && import("./sounds.js").then(({ keep }) => keep(target), () => {}), true);
+  // The installed iPhone app has no way back from a document (WebKit bug 236943).
+  main.addEventListener("click", (event) => {
+    const row = navigator.standalone && event.target.closest("a.file-row");
+    if (!row) return;
+    event.preventDefault();
+    import("./documents.js").then(({ shareDocument }) => shareDocument(row));
+  });
 }

@@ -26,6 +26,10 @@ const VIEWER_HTML = `<div class="viewer">
 const STEPS_BY_KEY = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity };
 
 const createElement = (tag, properties) => Object.assign(document.createElement(tag), properties);
+const stylesLoad = new Promise((resolve) => {
+  const href = new URL("viewer.css", import.meta.url);
+  document.head.append(createElement("link", { rel: "stylesheet", href, onload: resolve, onerror: resolve }));
+});
 
 // A slide shows the card's image until `loadFullSize` has replaced it.
 function makeSlide(link) {
@@ -93,6 +97,7 @@ export async function openViewer(link) {
 
 async function showImages(link) {
   const links = link.closest(".gallery") ? listLinks(link.closest(".gallery")) : [link];
+  await stylesLoad;
   const viewer = (await showDialog(VIEWER_HTML)).firstElementChild;
   const slides = viewer.querySelector(".slides");
   let currentIndex;

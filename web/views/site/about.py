@@ -27,7 +27,7 @@ from grpc_services.people import acting
 from operations.json_types import Tweet, warning_of
 from tweets import operations as tweets
 from web.display.content import render_content
-from web.display.gallery import embeddable_media, kind_label
+from web.display.gallery import embeddable_media, kind_label, listed_media
 from web.lookups import get_tweets
 from web.pages.decorators import View, page
 from web.pages.rendering import render_page
@@ -198,18 +198,20 @@ def _render_poll(tweet: Tweet) -> str:
 
 
 def _render_media(tweet: Tweet) -> str:
-    """Renders the attachments. Sensitive media become a link, as feeds cannot hide them."""
-    attachments = embeddable_media(tweet)
-    if tweet["media"] and not attachments:
-        return format_html('<p><a href="{}">Show the sensitive media</a></p>', tweet_url(tweet))
-    return format_html_join(
+    """Renders the attachments. Documents, sounds and sensitive media become links to the post."""
+    url = tweet_url(tweet)
+    if tweet["media"] and (tweet["sensitive"] or tweet["content_warning"]):
+        return format_html('<p><a href="{}">Show the sensitive media</a></p>', url)
+    names = ((url, media["name"] or kind_label(media)) for media in listed_media(tweet["media"]))
+    images = format_html_join(
         "",
         '<p><a href="{}"><img src="{}" alt="{}"></a></p>',
         (
             (media["url"], media["preview_url"], media["alt"] or kind_label(media))
-            for media in attachments
+            for media in embeddable_media(tweet)
         ),
     )
+    return images + format_html_join("", '<p><a href="{}">{}</a></p>', names)
 
 
 def _clean(text: str) -> str:

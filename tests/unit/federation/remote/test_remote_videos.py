@@ -6,6 +6,8 @@ from grpc_services.clients import media
 from media.models import Media
 from media.services import encoding, evicting, remote_uploads
 from tests.support.features.federating import tweet_of
+from tests.support.samples.documents import PDF
+from tests.support.samples.media import sound as tone
 from tests.support.samples.media import video
 from tests.support.servers.loopback_sites import respond
 from tests.unit.federation.remote.test_remote_images import (  # noqa: F401 fixtures
@@ -59,6 +61,18 @@ def test_the_first_video_is_copied_and_sound_stays_a_link(
     [attachment] = alices.get(f"statuses/{tweet_of(note).id}")["media_attachments"]
     assert attachment["type"] == "video"
     assert attachment["url"].startswith("https://our.example/")
+
+
+def test_a_sound_is_copied_and_a_document_stays_a_link(publish, image, encode, alices):  # noqa: F811
+    document = image("d", respond(200, PDF), type="Document", mediaType="application/pdf")
+    note = publish(document, image("s", respond(200, tone()), type="Audio", mediaType="audio/mpeg"))
+    untyped = publish(image("u", respond(200, PDF), type="Document"))
+
+    encode()
+
+    assert (shown(note), shown(untyped)) == ((["s"], ["d"]), ([], ["u"]))
+    [attachment] = alices.get(f"statuses/{tweet_of(note).id}")["media_attachments"]
+    assert attachment["type"] == "audio"
 
 
 @pytest.mark.parametrize(
