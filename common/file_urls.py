@@ -17,8 +17,8 @@ from django.utils import timezone
 from django.utils.crypto import constant_time_compare
 
 ROUTE = "media/files/"
-# The fixed icons that stand in for a preview, by the kinds of uploads that have none.
-ICON_URLS = {kind: f"/{ROUTE}{kind}.png" for kind in ("file", "audio")}
+KINDS_WITHOUT_PREVIEW = ("file", "audio")
+ICON_URLS = {kind: f"/{ROUTE}{kind}.png" for kind in KINDS_WITHOUT_PREVIEW}  # they stand in for one
 _DAYS_AFTER_SIGNING = 2
 _ENDLESS = 0  # stands in place of the day
 _SIGNED_NAME = re.compile(r"(?P<id>[0-9]+)-(?P<day>[0-9]{1,9})-[\w-]{43}\.", re.ASCII)

@@ -15,7 +15,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from common.admin import format_admin_time, has_valid_file_token
 from common.database.index_order import by_index
 from common.errors import NotFound, Unavailable
-from common.file_urls import ICON_URLS
+from common.file_urls import KINDS_WITHOUT_PREVIEW
 from common.ids import created_at, parse_id
 from grpc_services.clients import enforcement, moderation
 from grpc_services.domain.audiences import facts_of
@@ -142,7 +142,7 @@ class MediaAdmin(ContentAdmin):
         return self._send(request, media)
 
     def _send(self, request: HttpRequest, media: Media) -> HttpResponseBase:
-        if "preview" in request.GET and media.kind in ICON_URLS:
+        if "preview" in request.GET and media.kind in KINDS_WITHOUT_PREVIEW:
             return views.send_icon(media.kind)
         key = media.preview_key if "preview" in request.GET else media.file_key
         try:

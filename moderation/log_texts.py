@@ -30,7 +30,7 @@ STEP_LABELS = {
     "limit": pgettext_lazy("what a moderator did", "Hid the account"),
     "suspend": pgettext_lazy("what a moderator did", "Suspended the account"),
     "remove": pgettext_lazy("what a moderator did", "Removed posts"),
-    "remove_media": pgettext_lazy("what a moderator did", "Removed pictures"),
+    "remove_media": pgettext_lazy("what a moderator did", "Removed attachments"),
     "remove_preview": pgettext_lazy("what a moderator did", "Removed link previews"),
     "undo": pgettext_lazy("what a moderator did", "Undid a decision"),
     "uphold": pgettext_lazy("what a moderator did", "Kept a decision"),

@@ -36,7 +36,7 @@ class Kind(models.TextChoices):
     LIMIT = "limit", pgettext_lazy("decision", "Hide from search, trends and public lists")
     SUSPEND = "suspend", pgettext_lazy("decision", "Suspend")
     REMOVE = "remove", pgettext_lazy("decision", "Remove posts")
-    REMOVE_MEDIA = "remove_media", pgettext_lazy("decision", "Remove pictures")
+    REMOVE_MEDIA = "remove_media", pgettext_lazy("decision", "Remove attachments")
     REMOVE_PREVIEW = "remove_preview", pgettext_lazy("decision", "Remove link previews")
 
 

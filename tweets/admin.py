@@ -147,7 +147,7 @@ class TweetAdmin(ContentAdmin):
     def audience(self, tweet: Tweet) -> str:
         return str(_VISIBILITY_LABELS[tweet.visibility])
 
-    @admin.display(description=gettext_lazy("Pictures"))
+    @admin.display(description=gettext_lazy("Attachments"))
     def attachments(self, tweet: Tweet) -> str:
         items = [attachment.serialize() for attachment in media.load(tweet.media)]
         thumbnails = (

@@ -77,9 +77,9 @@ def render_album_link(num_images: int, url: str) -> str:
     return render_labelled_link(f"All {num_images} pictures", url)
 
 
-def render_document_links(names: Collection[str], url: str) -> str:
+def render_document_links(names: Collection[str], url: str, *, is_sensitive: bool) -> str:
     """Names a tweet's documents and links to its page, because only that page offers them."""
-    lines = "".join(f"{escape(name)}<br />" for name in names)
+    lines = "".join(f"{escape(name)}<br />" for name in (["Documents:"] if is_sensitive else names))
     return f'<p>{lines}<a href="{escape(url)}">{escape(url)}</a></p>' if names else ""
 
 

@@ -165,7 +165,7 @@ def _render_content(entry: SharedEntry) -> str:
     url = _url_of(entry, tweet.id)
     names = [attachment.name for attachment in tweet.media if attachment.kind == "file"]
     content += html.render_album_link(len(tweet.media) - len(names), url)
-    return content + html.render_document_links(names, url)
+    return content + html.render_document_links(names, url, is_sensitive=tweet.sensitive)
 
 
 def _url_of(entry: SharedEntry, tweet_id: int) -> str:

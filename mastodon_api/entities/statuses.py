@@ -316,7 +316,7 @@ def _render_content(tweet: Tweet, url: str, site: str) -> str:
     # A post from another site that runs this software has the line in its text already.
     if f"All {num_shown} pictures:" not in tweet["content"]:
         content += html.render_album_link(num_shown, url)
-    return content + html.render_document_links(names, url)
+    return content + html.render_document_links(names, url, is_sensitive=tweet["sensitive"])
 
 
 def _serialize_approval(tweet: Tweet, context: StatusContext) -> QuoteApproval:

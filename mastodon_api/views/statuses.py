@@ -105,7 +105,8 @@ def _serialize_version(
     version: TweetVersion, tweet: Tweet, status: Status, site: str
 ) -> StatusEdit:
     options = [{"title": title} for title in version["poll_options"]]
-    documents = render_document_links(list_document_names(version["media"]), status["url"])
+    names = list_document_names(version["media"])
+    documents = render_document_links(names, status["url"], is_sensitive=version["sensitive"])
     return {
         "content": render_text(version, tweet, site) + documents,
         "spoiler_text": warning_of(version),

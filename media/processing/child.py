@@ -80,7 +80,10 @@ def _run_job(job: dict[str, Any]) -> dict[str, Any]:
 def _find_other(
     source: Path, folder: Path, claimed_extension: str | None
 ) -> Processed | Pending | None:
-    """Accepts a document or a sound. Returns None if `_process` decides about the file."""
+    """Accepts a document or a sound. Returns None if `_process` decides about the file.
+
+    `claimed_extension` is None if the caller takes no documents.
+    """
     format = formats.find(source)
     if format and format not in formats.VIDEO_FORMATS:
         return None

@@ -23,11 +23,12 @@ def find_extension(source: Path, claimed_extension: str) -> str | None:
     """Returns the extension of an accepted document. The name's one decides only among texts."""
     if claimed_extension in _TEXT_EXTENSIONS and _is_text(source):
         return claimed_extension
-    with suppress(puremagic.PureError):
+    with suppress(puremagic.PureError, zipfile.BadZipFile, KeyError):
         extension = puremagic.from_file(source)
-        is_office_file = extension in CONTENT_TYPES and extension in _OFFICE_EXTENSIONS
-        # puremagic calls any ZIP that it cannot open a DOCX.
-        if extension == ".pdf" or (is_office_file and zipfile.is_zipfile(source)):
+        if extension == ".docx":  # puremagic also says so of any ZIP that it cannot read
+            with zipfile.ZipFile(source) as archive:
+                archive.getinfo("[Content_Types].xml")
+        if extension in CONTENT_TYPES and extension not in _TEXT_EXTENSIONS:
             return extension
     return None
 

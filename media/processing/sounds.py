@@ -1,22 +1,24 @@
-"""Checks a sound, and encodes it as AAC without tags or cover. It also encodes a video's sound."""
+"""Checks a sound, and encodes it as AAC without tags or cover."""
 
 import zipfile
-from collections.abc import Callable, Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
+from fractions import Fraction
+from itertools import chain, groupby
 from pathlib import Path
 
 import av
-from av.container import InputContainer, OutputContainer
+from av.container import InputContainer
 
 from common.limits import media as limits
 
-from . import filtering, formats
+from . import formats
 from .results import DAMAGED_MESSAGE, Processed, Refused, gettext_noop
 from .video_checks import find_audio, is_cover, open_container, start_of
 
 # FFmpeg tells these apart itself. AMR comes from Android's recorders, and AIFF from GarageBand.
 _FORMATS = ("mp3", "wav", "ogg", "flac", "aac", "amr", "aiff")
-_SAMPLE_RATE = 48_000
+SAMPLE_RATE, BITS_PER_SECOND = 48_000, 128_000  # of a video's sound too
 
 
 def is_sound(source: Path) -> bool:
@@ -41,55 +43,37 @@ def check(source: Path) -> None:
 
 
 def encode(source: Path, folder: Path) -> Processed:
-    path = folder / "file.m4a"
+    """Counts the samples and ignores the timestamps, which begin again in a joined file."""
+    path, num_samples = folder / "file.m4a", 0
     # With "faststart" a browser plays the file before all of it has arrived.
-    options = {"movflags": "faststart"}
-    with (
-        _open(source) as container,
-        av.open(str(path), "w", "ipod", container_options=options) as output,
-    ):
+    with av.open(str(path), "w", "ipod", container_options={"movflags": "faststart"}) as output:
+        stream = output.add_stream("aac", SAMPLE_RATE, layout="stereo", bit_rate=BITS_PER_SECOND)
+        for frame in _resample(_decode(source)):
+            _check_length(num_samples / SAMPLE_RATE)
+            frame.pts, frame.time_base = num_samples, Fraction(1, SAMPLE_RATE)
+            num_samples += frame.samples
+            output.mux(stream.encode(frame))
+        if not num_samples:
+            raise Refused(DAMAGED_MESSAGE)
+        output.mux(stream.encode(None))
+    return Processed("audio", path, duration=round(num_samples / SAMPLE_RATE, 2), has_sound=True)
+
+
+def _decode(source: Path) -> Iterator[av.AudioFrame]:
+    with _open(source) as container:
         audio = _audio_of(container)
-        track = AudioTrack(output, audio, start_of(container), _check_length)
         for packet in container.demux(audio):
             # Players skip a bad frame too, such as a tag in the middle or a last frame that is cut.
             with suppress(av.error.InvalidDataError):
-                for frame in audio.decode(packet):
-                    track.add(frame)
-        track.finish()
-    if not track.seconds:
-        raise Refused(DAMAGED_MESSAGE)
-    return Processed("audio", path, duration=round(track.seconds, 2), has_sound=True)
+                yield from audio.decode(packet)
 
 
-class AudioTrack:
-    """Encodes a stream of sound. `check_length` gets the seconds so far, and may refuse them."""
-
-    def __init__(
-        self,
-        output: OutputContainer,
-        source: av.AudioStream,
-        start: float,
-        check_length: Callable[[float], None],
-    ) -> None:
-        self._output, self._check_length = output, check_length
-        self.seconds = 0.0
-        filters = [
-            f"asetpts=PTS-({start})/TB",
-            f"aresample={_SAMPLE_RATE}:async=1:first_pts=0",  # fills gaps, to stay in sync
-            "aformat=sample_fmts=fltp:channel_layouts=stereo",
-        ]
-        self._graph = filtering.for_audio(source, filters)
-        self._stream = output.add_stream("aac", _SAMPLE_RATE, layout="stereo", bit_rate=128_000)
-
-    def add(self, frame: av.AudioFrame | None) -> None:
-        for filtered_frame in filtering.run(self._graph, frame):
-            self._check_length(self.seconds)
-            self.seconds += filtered_frame.samples / _SAMPLE_RATE
-            self._output.mux(self._stream.encode(filtered_frame))
-
-    def finish(self) -> None:
-        self.add(None)
-        self._output.mux(self._stream.encode(None))
+def _resample(frames: Iterable[av.AudioFrame]) -> Iterator[av.AudioFrame]:
+    """The parts of a joined file may differ in their rate and their channels."""
+    for _, part in groupby(frames, lambda one: (one.sample_rate, one.layout.name, one.format.name)):
+        resampler = av.AudioResampler("fltp", "stereo", SAMPLE_RATE)
+        for frame in chain(part, [None]):
+            yield from resampler.resample(frame)
 
 
 @contextmanager

@@ -21,7 +21,8 @@ _VIDEO_DECODERS = (
     *("mpeg4", "h263", "mjpeg", "gif"),
 )
 _AUDIO_DECODERS = (
-    *("aac", "mp3float", "opus", "vorbis", "flac", "alac", "ac3", "eac3", "amrnb"),
+    *("aac", "mp3float", "opus", "vorbis", "flac", "alac", "ac3", "eac3", "amrnb", "amrwb"),
+    *("adpcm_ima_wav", "adpcm_ms"),  # dictaphones
     *("pcm_s16le", "pcm_s16be", "pcm_s24le", "pcm_s24be", "pcm_s32le", "pcm_s32be"),
     *("pcm_f32le", "pcm_f32be", "pcm_u8", "pcm_s8", "pcm_alaw", "pcm_mulaw"),
 )

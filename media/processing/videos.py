@@ -3,7 +3,6 @@
 import struct
 from collections.abc import Iterator
 from fractions import Fraction
-from functools import partial
 from pathlib import Path
 
 import av
@@ -18,7 +17,7 @@ from common.limits import media as limits
 from . import animations, filtering, formats, images
 from .filtering import TIME_BASE
 from .results import DAMAGED_MESSAGE, Processed, Refused
-from .sounds import AudioTrack
+from .sounds import BITS_PER_SECOND, SAMPLE_RATE
 from .video_checks import check, check_length, check_size, open_video, start_of
 
 # BT.2020 and the two kinds of P3, by their code points.
@@ -53,7 +52,7 @@ def _encode_video(source: Path, output: OutputContainer) -> None:
         video_track = _VideoTrack(
             output, first_frame, start, video.average_rate, video.sample_aspect_ratio
         )
-        audio_track = AudioTrack(output, audio, start, partial(check_length, 0)) if audio else None
+        audio_track = _AudioTrack(output, audio, start) if audio else None
         for frame in container.decode([video, audio] if audio else [video]):
             if isinstance(frame, av.VideoFrame):
                 video_track.add(frame)
@@ -166,6 +165,29 @@ class _VideoTrack:
             if packet.pts == self._last_pts:  # a GIF often pauses on its last frame
                 packet.duration = self._last_duration
             self._output.mux(packet)
+
+
+class _AudioTrack:
+    def __init__(self, output: OutputContainer, source: av.AudioStream, start: float) -> None:
+        self._output = output
+        filters = [
+            f"asetpts=PTS-({start})/TB",
+            f"aresample={SAMPLE_RATE}:async=1:first_pts=0",  # fills gaps, to stay in sync
+            "aformat=sample_fmts=fltp:channel_layouts=stereo",
+        ]
+        self._graph = filtering.for_audio(source, filters)
+        self._stream = output.add_stream(
+            "aac", SAMPLE_RATE, layout="stereo", bit_rate=BITS_PER_SECOND
+        )
+
+    def add(self, frame: av.AudioFrame | None) -> None:
+        for filtered_frame in filtering.run(self._graph, frame):
+            check_length(0, filtered_frame.time or 0)
+            self._output.mux(self._stream.encode(filtered_frame))
+
+    def finish(self) -> None:
+        self.add(None)
+        self._output.mux(self._stream.encode(None))
 
 
 def _even(size: images.Size) -> images.Size:

@@ -66,6 +66,7 @@ def test_the_minutes_are_posted_with_a_poll_and_found_again(
     member.page.goto(f"/g/{team.name}")
     member.page.get_by_role("link", name="Files", exact=True).click()
     expect(member.page.get_by_role("link", name=MINUTES)).to_be_visible()
+    expect(member.page.locator(".tabs [aria-current]")).to_have_text("Newest")
     examine(member, tmp_path / "files")
     with member.page.expect_download() as download:
         member.page.get_by_role("link", name=MINUTES).click()

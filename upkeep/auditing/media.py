@@ -8,7 +8,7 @@ from django.db.models import QuerySet
 
 from accounts.models import User
 from accounts.services.profile_images import refresh_profile_images
-from common.file_urls import ICON_URLS
+from common.file_urls import KINDS_WITHOUT_PREVIEW
 from common.storage import uploads
 from grpc_services.clients import accounts
 from grpc_services.clients import media as client
@@ -170,12 +170,13 @@ def _find_lost_files(media: Media) -> list[Finding]:
     preview_size = files.find_size(media.preview_key) if media.preview_key else None
     remedy = f"(copy {media.file_key} from a backup, or remove the picture in the admin)"
     if size == media.file_bytes:
-        is_whole = media.kind in ICON_URLS or preview_size == media.preview_bytes
+        is_whole = media.kind in KINDS_WITHOUT_PREVIEW or preview_size == media.preview_bytes
         return [] if is_whole else [Finding(subject, _NO_PREVIEW, media.id)]
     if size is not None:
         return [Finding(subject, _DAMAGED, media.id, detail=remedy)]
     if preview_size is None:
-        return [Finding(subject, _NO_FILE, media.id)]
+        detail = f"(copy {media.file_key} from a backup before a repair)" if media.name else ""
+        return [Finding(subject, _NO_FILE, media.id, detail=detail)]
     detail = "" if remaking.has_full_size_preview(media) else remedy
     return [Finding(subject, _ONLY_PREVIEW, media.id, detail=detail)]
 

@@ -6,7 +6,7 @@ from string import ascii_lowercase, ascii_uppercase, digits
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
-from common.file_urls import ICON_URLS
+from common.file_urls import KINDS_WITHOUT_PREVIEW
 from operations.json_types import Attachment, Tweet
 from web.display.sizes import format_size
 
@@ -40,12 +40,14 @@ _MAX_PREVIEW_RATIO = 2
 
 def visual_media(attachments: list[Attachment]) -> list[Attachment]:
     """Returns the pictures, videos and GIFs, which are shown as tiles."""
-    return [attachment for attachment in attachments if attachment["kind"] not in ICON_URLS]
+    return [
+        attachment for attachment in attachments if attachment["kind"] not in KINDS_WITHOUT_PREVIEW
+    ]
 
 
 def listed_media(attachments: list[Attachment]) -> list[Attachment]:
     """Returns the documents and sounds, which are shown as rows."""
-    return [attachment for attachment in attachments if attachment["kind"] in ICON_URLS]
+    return [attachment for attachment in attachments if attachment["kind"] in KINDS_WITHOUT_PREVIEW]
 
 
 def facts_label(document: Attachment) -> str:

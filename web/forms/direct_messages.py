@@ -19,7 +19,7 @@ def send_message(form: QueryDict, recipient_ids: list[str], attachments: list[Js
     uploading.save_alt_texts(attachments)
     content = form.get("content", "").replace("\r\n", "\n").strip()
     if not content and not attachments:
-        raise Invalid(_("write a message, or add a picture"))
+        raise Invalid(_("write a message, or add a file"))
     options: Json = {"recipient_ids": recipient_ids}
     if attachments:
         options |= {

@@ -16,7 +16,8 @@ def list_rows(tweet: Tweet, form: QueryDict) -> list[Json]:
         return [dict(attachment) for attachment in tweet["media"]]
     current_by_id = {attachment["id"]: attachment for attachment in tweet["media"]}
     return [
-        (current_by_id.get(attachment["id"]) or uploading.find_looks(attachment["id"])) | attachment
+        (current_by_id.get(attachment["id"]) or uploading.find_preview_and_name(attachment["id"]))
+        | attachment
         for attachment in _in_chosen_order(uploading.list_attachments(form), form)
     ]
 
@@ -25,7 +26,8 @@ def upload_rows(request: Request) -> uploading.UploadedFiles:
     """Uploads the edit form's files. The result's attachments are rows for attachments.html."""
     uploaded = uploading.upload_files(request)
     rows = [
-        attachment | uploading.find_looks(attachment["id"]) for attachment in uploaded.attachments
+        attachment | uploading.find_preview_and_name(attachment["id"])
+        for attachment in uploaded.attachments
     ]
     return uploading.UploadedFiles(rows, uploaded.errors)
 

@@ -7,7 +7,7 @@ from django.http import QueryDict
 from common.errors import Invalid
 from hydration.shapes import Json
 from operations.json_types import User
-from web.forms.uploading import find_looks, upload_file
+from web.forms.uploading import find_preview_and_name, upload_file
 from web.visitors import Request
 
 _URL_FIELDS: dict[str, Literal["avatar_url", "header_url"]] = {
@@ -27,7 +27,7 @@ class ProfileImages:
             if f"{purpose}_removed" in form:
                 self.ids[purpose] = ""
             elif media_id := form.get(f"{purpose}_id"):
-                self._choose(purpose, media_id, find_looks(media_id)["preview_url"])
+                self._choose(purpose, media_id, find_preview_and_name(media_id)["preview_url"])
 
     def upload(self, request: Request) -> None:
         """Uploads and chooses the files of a form without JavaScript.

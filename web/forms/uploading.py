@@ -111,12 +111,14 @@ def attachments_context(form: QueryDict, attachments: list[Json]) -> Json:
     typed_alts = [_clean(form.get(f"alt_{number}", "")) for number in _FILE_FIELD_NUMBERS]
     used_alts = {attachment["alt"] for attachment in attachments}
     return {
-        "attachments": [attachment | find_looks(attachment["id"]) for attachment in attachments],
+        "attachments": [
+            attachment | find_preview_and_name(attachment["id"]) for attachment in attachments
+        ],
         "alts": [alt for alt in typed_alts if alt and alt not in used_alts],
     }
 
 
-def find_looks(media_id: str) -> Json:
+def find_preview_and_name(media_id: str) -> Json:
     """Returns an upload's `preview_url` and `name`. An error empties them, so the form renders."""
     try:
         upload = media.get_media(media_id)["media"]

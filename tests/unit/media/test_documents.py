@@ -90,6 +90,7 @@ def test_a_text_is_accepted_however_it_begins_and_is_encoded(
         *((samples.WITH_MACROS, name) for name in ("a.pdf", "a.docx", "a.docm")),
         (SVG, "a.svg"),
         (half(samples.BY_EXTENSION[".docx"]), "a.docx"),
+        (samples.BY_EXTENSION[".odt"].replace(b"opendocument", b"OPENDOCUMENT"), "a.odt"),
         (samples.zipped({"a.pdf": PDF}), "a.zip"),
         (samples.zipped({"a.mp3": sound(seconds=20)}), "a.zip"),
         (b"\x7fELF\2\1\1" + bytes(999), "a.txt"),

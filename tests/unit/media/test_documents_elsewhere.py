@@ -88,6 +88,8 @@ def test_an_app_gets_the_names_and_its_edits_keep_the_documents(alice: User) -> 
     app.put(path, status="without the picture")
     assert list_names(author, id) == [NAME]
     assert all(escape(NAME) in version["content"] for version in app.get(f"{path}/history"))
+    author.edit(id, "careful", sensitive=True)
+    assert "Minutes" not in app.get(path)["content"]
     assert app.refusal("GET", f"media/{document}")[0] == 404
 
 

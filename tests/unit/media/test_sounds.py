@@ -27,6 +27,11 @@ FORMATS = {
     "WebM": lambda: sound("webm", "libopus"),
     "AIFF": lambda: sound("aiff", "pcm_s16be"),
     "AMR": lambda: b"#!AMR\n" + (b"\x3c" + bytes(range(31))) * 50,
+    "WAV of a dictaphone": lambda: sound("wav", "adpcm_ima_wav", rate=8000),
+    "joined MP3": lambda: sound(seconds=0.5) + sound(seconds=0.5, rate=44_100),
+    "chained Ogg": lambda: (
+        sound("ogg", "libopus", seconds=0.5) + sound("ogg", "libopus", seconds=0.5)
+    ),
     "MP3 with junk in it": lambda: sound(seconds=0.5) + bytes(range(256)) + sound(seconds=0.5),
 }
 
@@ -80,7 +85,9 @@ def test_an_unknown_codec_is_named_as_the_cause(author: APIClient) -> None:
     unknown_video = video().replace(b"avc1", b"zzzz")
 
     assert "has no video that" in refusal(send_file(author, unknown_video))[1]["file"][0]
-    assert "send it as MP3" in refusal(send_file(author, sound("wav", "adpcm_ms")))[1]["file"][0]
+    assert (
+        "send it as MP3" in refusal(send_file(author, sound("wav", "adpcm_yamaha")))[1]["file"][0]
+    )
 
 
 def test_a_player_gets_a_long_sound_in_parts(

@@ -4,7 +4,7 @@ import { gettext } from "./i18n.js";
 
 // Returns the labels of the thumbnail, the description, the progress bar and the button that removes it.
 function labelsOf(row, values) {
-  const name = row.querySelector(".name").textContent;
+  const name = row.querySelector(".file-name").textContent;
   if (name) return [name, name, gettext("Upload of %(name)s", { name }), gettext("Remove %(name)s", { name })];
   if (kindOf(uploadOf(row)) !== "image") {
     return [gettext("Describe the video"), gettext("Description of the video"), gettext("Upload of the video"), gettext("Remove the video")];

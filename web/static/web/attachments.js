@@ -5,7 +5,7 @@ import { toast } from "./toast.js";
 import { showProgress, findSizeProblem, Upload } from "./uploads.js";
 
 const renderButton = (action, text, style = "quiet") => `<button type="button" class="button ${style}" data-do="${action}">${text}</button>`;
-const ROW_HTML = `<p class="name" dir="auto"></p><button type="button" class="thumb" data-do="open"><canvas aria-hidden="true"></canvas><img alt="" hidden>
+const ROW_HTML = `<p class="file-name" dir="auto"></p><button type="button" class="thumb" data-do="open"><canvas aria-hidden="true"></canvas><img alt="" hidden>
   <span class="undescribed">${gettext("Describe")}</span><span class="described">${gettext("Described")}</span></button><progress></progress>
   <input type="hidden" name="media_id"><textarea name="media_alt" rows="2" dir="auto"></textarea>
   <p role="status"></p>${renderButton("retry", gettext("Try again"))}
@@ -51,18 +51,18 @@ function addFiles(form, files) {
   const limits = listOf(form).dataset;
   for (const file of files) {
     const isIn = (extensions) => extensions.split(",").includes(file.name.toLowerCase().match(/\.\w+$/)?.[0]);
-    const guessedKind = isIn(limits.documents) ? "file" : isIn(limits.sounds) ? "audio" : file.type.startsWith("video/") ? "video" : "image";
+    const guessedKind = isIn(limits.sounds) ? "audio" : file.type.match(/^(image|video)\//)?.[1] ?? "file";
     const kinds = [...uploadsOf(form).map(kindOf), guessedKind];
     const others = kinds.filter((kind) => kind !== "file");
     if (kinds.length > limits.most || (others.length > 1 && others.some((kind) => kind !== "image"))) {
-      toast(gettext("You can attach up to %(limit)s files. A video, GIF or sound combines only with documents.", { limit: limits.most }), { role: "alert" });
+      toast(gettext("You can attach up to %(limit)s files: documents, and either pictures or one video, GIF or sound.", { limit: limits.most }), { role: "alert" });
       continue;
     }
     const upload = Object.assign(new Upload(), { guessedKind, name: file.name });
     const { key } = upload;
     uploads.set(key, upload);
     const isStill = file.type.startsWith("image/") && file.type !== "image/gif";
-    const problem = findSizeProblem(file, isStill ? limits.maxImageBytes : guessedKind === "file" ? limits.maxDocumentBytes : limits.maxVideoBytes);
+    const problem = findSizeProblem(file, isStill ? limits.maxImageBytes : isIn(limits.documents) ? limits.maxDocumentBytes : limits.maxVideoBytes);
     if (problem) upload.fail(problem);
     else upload.send({ file });
     upload.addEventListener("change", () => (upload.media || upload.isRefused) && saveResult(form.dataset.autosave, upload));
@@ -128,7 +128,7 @@ export function startAttaching(form) {
   form.addEventListener("htmx:confirm", () => (form.enctype = rowsOf(form).length ? "multipart/form-data" : "application/x-www-form-urlencoded"));
   for (const button of form.querySelectorAll(".attach, .attach-file")) {
     button.hidden = false;
-    button.addEventListener("click", () => Object.assign(fileInput, { accept: button.matches(".attach") ? accept : [sounds, documents] }).click());
+    button.addEventListener("click", () => Object.assign(fileInput, { accept: button.matches(".attach") ? accept : `${sounds},${documents}` }).click());
   }
   form.addEventListener("focusin", () => withControls(() => {}));
   for (const row of form.querySelectorAll("[data-posted]")) {

@@ -1,26 +1,14 @@
 // Media in cards.
-import { handlers } from "./updates.js";
-
-const failedUrls = new Set();
-
 function watchVideos() {
   const videos = document.querySelectorAll(".gallery video");
   if (videos.length) import("./videos.js").then(({ observer }) => videos.forEach((video) => observer.observe(video)), () => {});
-}
-
-// The URL of a private file expires while its page stays open. The card is then reloaded once.
-export function reloadCard(element, url) {
-  const id = element.closest(".tweet")?.dataset.id;
-  if (!id || failedUrls.has(url)) return;
-  failedUrls.add(url);
-  handlers.tweet_edited({ id }).catch(() => {}); // offline
 }
 
 export function startGalleries() {
   const main = document.querySelector("main");
   watchVideos();
   new MutationObserver(watchVideos).observe(main, { childList: true, subtree: true });
-  main.addEventListener("error", ({ target }) => target.closest(".gallery, audio") && reloadCard(target, target.src), true);
+  main.addEventListener("error", ({ target }) => target.closest(".gallery, audio") && import("./expired_files.js").then(({ reloadCard }) => reloadCard(target, target.src), () => {}), true);
   main.addEventListener("play", ({ target }) => target.matches("audio") && import("./sounds.js").then(({ keep }) => keep(target), () => {}), true);
   // The installed iPhone app has no way back from a document (WebKit bug 236943).
   main.addEventListener("click", (event) => {

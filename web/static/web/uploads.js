@@ -74,7 +74,7 @@ export class Upload extends EventTarget {
       const seconds = Math.max(Number(xhr.getResponseHeader("Retry-After")) || 0, tries);
       if (!TEMPORARY_STATUSES.includes(status) || tries === MAX_TRIES || seconds > MAX_BACKOFF_SECONDS) {
         const reason = readReason(xhr, gettext("The upload failed."));
-        return this.fail(REASONS_BY_STATUS[status] || reason, ![404, 413, 422].includes(status));
+        return this.fail(REASONS_BY_STATUS[status] || reason, ![403, 404, 413, 422].includes(status));
       }
       this.update({ note: describeRetry(status) });
       await sleep(seconds + Math.random() / 2);

@@ -1,7 +1,7 @@
 // The viewer shows a tweet's images in the dialog, above its text and its buttons.
 // The images are in a scrolling row, so the browser handles swiping and zooming.
 import { closeDialog, showDialog } from "./dialog.js";
-import { reloadCard } from "./gallery.js";
+import { reloadCard } from "./expired_files.js";
 import { gettext } from "./i18n.js";
 import { request } from "./requests.js";
 import { formatTimes } from "./times.js";

@@ -29,7 +29,7 @@ _EXCEPTIONS = {
     "keep_bookmarked": gettext_lazy("Posts that I have bookmarked"),
     "keep_messages": gettext_lazy("Direct messages"),
     "keep_imported": gettext_lazy("Imported posts"),
-    "keep_media": gettext_lazy("Posts with pictures or videos"),
+    "keep_media": gettext_lazy("Posts with pictures, videos, sounds or documents"),
     "keep_polls": gettext_lazy("Polls"),
     "keep_reposts": gettext_lazy("Reposts"),
 }
