@@ -39,6 +39,7 @@ def list_jobs() -> Jobs:
         )
     if settings.MEMBERS_ONLY:
         jobs.relay.append("accounts.services.broadcasts.send_broadcasts")
+        jobs.relay.append("accounts.services.digests.queue_digests")
     if settings.OIDC_ISSUER:
         jobs.relay.append("accounts.services.auth.identities.expire_identities")
     return jobs

@@ -22,6 +22,7 @@ STAFF_MAY: Mapping[str, Container[str]] = {
     "application": {"view", "change"},  # "change" approves and refuses
     "sitepage": {"view", "add", "change", "delete"},
     "siteprofile": {"change"},
+    "digest": {"change"},
     "announcement": {"view", "add", "change", "delete"},
     "invitation": {"view", "add", "delete"},
     "refuseddomain": {"view", "add", "delete"},
@@ -283,6 +284,15 @@ def notify_everybody(*, is_moderator: bool, is_author: bool) -> Decision:
     return (is_moderator and is_author) or Forbidden(
         _("only moderators do this, for their own posts")
     )
+
+
+@Rule
+def list_unanswered(
+    *, is_in_group: bool, is_leader: bool, is_author: bool, is_moderator: bool
+) -> Decision:
+    """An author gets no list of the whole site, which names people whom *Members* hides."""
+    may_see = (is_leader or is_author) if is_in_group else is_moderator
+    return may_see or Forbidden(_("only the organizers of this poll see who has not answered"))
 
 
 @Rule

@@ -51,6 +51,9 @@ STEP_LABELS = {
     "set_role": pgettext_lazy("what a moderator did", "Changed the role"),
     "change_access": pgettext_lazy("what a moderator did", "Changed how they log in"),
     "notify_everybody": pgettext_lazy("what a moderator did", "Notified everybody"),
+    "remind": pgettext_lazy("what a moderator did", "Reminded those who had not answered"),
+    "start_digest": pgettext_lazy("what a moderator did", "Turned the weekly digest on"),
+    "stop_digest": pgettext_lazy("what a moderator did", "Turned the weekly digest off"),
     "add_to_group": pgettext_lazy("what a moderator did", "Added to a group"),
     "set_claim": pgettext_lazy("what a moderator did", "Changed the claim of a group"),
 }

@@ -58,6 +58,8 @@ from messaging.events import (
 from messaging.worker import Handler, Worker
 from notifications import selectors, services
 from notifications.expected import NO_SUBJECT, Key, keys_of
+from notifications.models import State
+from notifications.services.writing import delete_older
 
 # The number of events in a batch. A recipient's inbox is locked once for each batch.
 BATCH_SIZE = 1000
@@ -100,7 +102,10 @@ def apply_more_group_readers(events: Sequence[GroupReadersSliced]) -> None:
 def notify_of_broadcasts(events: Sequence[BroadcastSliced]) -> None:
     """Uses the kind of the bell, so that a member who has the bell gets only one notification."""
     for event in events:
-        services.refresh(Key(id, "post", event.tweet_id, event.author_id) for id in event.user_ids)
+        keys = [Key(id, "post", event.tweet_id, event.author_id) for id in event.user_ids]
+        if event.is_reminder:
+            delete_older(keys, before_id=first_id_at(event.at), states=[State.SHOWN])
+        services.refresh(keys)
 
 
 def notify_of_edits(events: Sequence[TweetEdited]) -> None:

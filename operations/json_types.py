@@ -179,6 +179,9 @@ class Poll(TypedDict):
 
 class Voter(User):
     choices: list[int]
+    voted_at: str | None
+    is_by_mail: bool
+    is_outdated: bool
 
 
 class GroupSummary(TypedDict):

@@ -82,6 +82,12 @@ class VoterPage(Page):
     users: list[Voter]
 
 
+class UnansweredPage(Page):
+    users: list[User]
+    total: int
+    may_remind: bool
+
+
 class GroupResponse(TypedDict):
     group: Group
 

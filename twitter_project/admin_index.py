@@ -44,6 +44,10 @@ _GROUPS = {
             gettext_lazy("Announcements"),
             gettext_lazy("Show everybody a notice at the top of Home."),
         ),
+        "accounts.digest": (
+            gettext_lazy("Weekly digest"),
+            gettext_lazy("E-mail the week's posts to members who stay away."),
+        ),
     },
 }
 

@@ -31,6 +31,7 @@ from web.display import gallery
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
 from web.display.content import external_link, render_content, render_text, render_unlinked
+from web.display.polls import voters_label
 from web.links import url
 from web.page_languages import is_machine_translated
 from web.pages.field_errors import describe_problem
@@ -127,6 +128,7 @@ def environment(**options: Any) -> Environment:
         "truncatechars": truncatechars,
         "undescribed_label": gallery.undescribed_label,
         "visual_media": gallery.visual_media,
+        "voters_label": voters_label,
         "warning": translated_warning,
         "unlinked": render_unlinked,
         "url": url,

@@ -1,6 +1,7 @@
 from accounts.admin import (
     admission,
     announcements,
+    digest,
     follows,
     roles,
     site_pages,

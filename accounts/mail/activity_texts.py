@@ -18,8 +18,7 @@ ACTIVITY_TEXTS = {
         _UNSUBSCRIBE_TEXT,
     ),
     "broadcast": (
-        _("A post for everybody on %(site)s, from @%(author)s"),
-        _("@%(author)s wrote on %(time)s:"),
+        "%(subject)s",
         "%(text)s",
         _("Open the post: %(url)s/t/%(tweet_id)s"),
         _(
@@ -28,13 +27,23 @@ ACTIVITY_TEXTS = {
         ),
     ),
     "group_broadcast": (
-        _("A post for %(group)s on %(site)s, from @%(author)s"),
-        _("@%(author)s wrote on %(time)s:"),
+        "%(subject)s",
         "%(text)s",
         _("Open the post: %(url)s/t/%(tweet_id)s"),
         _(
             "A leader has notified the members of this group. Stop such e-mails, also those for "
             "the whole site:\n%(unsubscribe_url)s"
+        ),
+    ),
+    "digest": (
+        _("Last week on %(site)s"),
+        _("Hello @%(username)s,"),
+        _("Here is what members posted on %(site)s while you were away."),
+        "%(text)s",
+        _("Read everything: %(url)s/home"),
+        _(
+            "You get this e-mail once a week while you do not visit the site. Stop it:\n"
+            "%(unsubscribe_url)s"
         ),
     ),
     "auto_deletion": (

@@ -13,9 +13,16 @@ MAX_COUNT = 1000  # no query reads more rows
 
 
 def count_late() -> int:
-    """Counts a broadcast's mail as waiting from its planned turn, which is its `created_at`."""
+    """Counts a broadcast's mail as waiting from its planned turn, which is its `created_at`.
+
+    Digests do not count, because they wait for all other mails.
+    """
     since = timezone.now() - timedelta(minutes=LATE_MINUTES)
-    mails = QueuedMail.objects.filter(created_at__lt=since).order_by("created_at")
+    mails = (
+        QueuedMail.objects.filter(created_at__lt=since)
+        .exclude(kind="digest")
+        .order_by("created_at")
+    )
     requests = ResetRequest.objects.filter(asked_at__lt=since)
     return mails[:MAX_COUNT].count() + requests[:MAX_COUNT].count()
 

@@ -1,4 +1,4 @@
-"""Keeps the gap between the mails of *Notify everybody*, across all posts and all relays."""
+"""Keeps the gap between the mails of broadcasts and digests, across all posts and all relays."""
 
 from datetime import datetime, timedelta
 

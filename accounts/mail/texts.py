@@ -6,7 +6,6 @@ from datetime import timedelta
 
 from django.conf import settings
 from django.core import signing
-from django.utils.crypto import salted_hmac
 from django.utils.functional import Promise
 from django.utils.translation import gettext as _
 from django.utils.translation import override
@@ -20,6 +19,7 @@ from accounts.selectors.preferences import find_page_languages
 from accounts.selectors.site_profile import find_site_name
 from common.errors import Invalid
 from common.languages import offered_or_default
+from common.tokens.fingerprints import fingerprint_of
 
 # The purposes of mailed links. Each is the salt of its signature, so a link serves only one.
 CONFIRMING = "accounts.mails"  # such a link also releases an unconfirmed address
@@ -28,7 +28,7 @@ _RECLAIMING = "accounts.reclaiming"  # such a link expires with its row
 LINK_LIFETIMES = {CONFIRMING: timedelta(days=3), LINKING: timedelta(hours=1)}
 
 # The subject and the paragraphs of each kind of mail. Anybody can have mail sent to any address, so
-# the username is the only user-supplied text in them. The two broadcasts are the exceptions.
+# the username is the only user-supplied text in them. Only the mails with posts have more.
 TEXTS: Mapping[str, tuple[str | Promise, ...]] = {
     **ACCESS_TEXTS,
     **ACTIVITY_TEXTS,
@@ -47,10 +47,13 @@ def in_language_of(user_id: int | None, *, fallback: str = "") -> AbstractContex
     return override(offered_or_default(languages.get(user_id or 0, fallback)))
 
 
+def get_site_name() -> str:
+    return find_site_name() or str(settings.SITE_NAME)
+
+
 def send(kind: str, *, email: str, username: str, **values: str) -> Outcome:
     """Sends a mail in the active language. `values` fill the other placeholders of its text."""
-    site_name = find_site_name() or settings.SITE_NAME
-    values |= {"site": site_name, "url": settings.SITE_URL, "username": username}
+    values |= {"site": get_site_name(), "url": settings.SITE_URL, "username": username}
     values["admin_url"] = f"{settings.SITE_URL}/{settings.ADMIN_PATH}"
     subject, *paragraphs = (str(text) % values for text in TEXTS[kind])
     return deliver(
@@ -91,8 +94,7 @@ def read_reclaim_link(link: str) -> int:
 
 
 def fingerprint(email: str) -> str:
-    """Returns a hash that replaces the e-mail address in links, which proxies and browsers log."""
-    return salted_hmac(CONFIRMING, email.lower(), algorithm="sha256").hexdigest()[:24]
+    return fingerprint_of(email, salt=CONFIRMING)
 
 
 def outdated_link_error() -> Invalid:

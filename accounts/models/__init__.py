@@ -2,7 +2,7 @@ from accounts.models.admission import Invitation, RefusedDomain
 from accounts.models.announcements import Announcement, AnnouncementRead
 from accounts.models.applications import MAX_REASON_LENGTH, Application
 from accounts.models.apps import App, AppCode, Grant
-from accounts.models.broadcasts import Broadcast, BroadcastTurn
+from accounts.models.broadcasts import Broadcast, BroadcastTurn, Digest
 from accounts.models.domain_blocks import DomainBlock, DomainChange, PersonDomain
 from accounts.models.factors import MAX_PASSKEY_NAME_LENGTH, Passkey, RecoveryCode
 from accounts.models.former_emails import FormerEmail

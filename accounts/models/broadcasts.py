@@ -4,12 +4,18 @@ from typing import ClassVar
 
 from django.db import models
 from django.utils import timezone
+from django.utils.translation import gettext_lazy
+
+from common.ids import new_id
 
 
 class Broadcast(models.Model):
-    """It stays after all members are notified, so that no tweet goes to them twice."""
+    """It stays after all members are notified, so that only reminders repeat a tweet."""
 
-    tweet_id = models.BigIntegerField(primary_key=True)
+    id = models.BigIntegerField(primary_key=True, default=new_id)
+    tweet_id = models.BigIntegerField(db_index=True)
+    # A reminder skips the members who have answered the tweet's poll.
+    is_reminder = models.BooleanField(default=False)
     # the tweet's author
     user_id = models.BigIntegerField(db_index=True)
     # the tweet's group, whose members alone are notified
@@ -19,9 +25,16 @@ class Broadcast(models.Model):
     cursor = models.BigIntegerField(null=True, default=0)
 
     class Meta:
+        constraints: ClassVar = [
+            models.UniqueConstraint(
+                fields=["tweet_id"],
+                condition=models.Q(is_reminder=False),
+                name="accounts_broadcast_first_once",
+            )
+        ]
         indexes: ClassVar = [
             models.Index(
-                fields=["tweet_id"],
+                fields=["id"],
                 condition=models.Q(cursor__isnull=False),
                 name="accounts_broadcast_unfinished",
             )
@@ -32,10 +45,23 @@ class Broadcast(models.Model):
 
 
 class BroadcastTurn(models.Model):
-    """The only row says when the next mail of any broadcast may be sent."""
+    """The only row says when the next mail of any broadcast or digest may be sent."""
 
     id = models.SmallIntegerField(primary_key=True)
     next_at = models.DateTimeField()
 
     def __str__(self) -> str:
         return f"next mail at {self.next_at:%F %T}"
+
+
+class Digest(models.Model):
+    """The day on which a member's last weekly digest was queued."""
+
+    user_id = models.BigIntegerField(primary_key=True)
+    queued_on = models.DateField()
+
+    class Meta:
+        verbose_name = verbose_name_plural = gettext_lazy("weekly digest")
+
+    def __str__(self) -> str:
+        return f"last digest of {self.user_id}"

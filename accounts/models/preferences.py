@@ -24,6 +24,8 @@ class Preferences(models.Model):
     discoverable = models.BooleanField(default=True)
     # whether *Notify everybody* also sends the user a mail
     mails_broadcasts = models.BooleanField(default=True, db_default=True)
+    # whether the user gets the weekly digest while they are away, if the site sends one
+    mails_digest = models.BooleanField(default=True, db_default=True)
     # the ids of dismissed suggestions, separated by spaces, newest first
     dismissed_ids = models.TextField(blank=True, default="", db_default="")
     # The read position in the feed: the last entry read, a version that each update increments, and

@@ -19,6 +19,8 @@ class SiteProfile(models.Model):
     was_members_only = models.BooleanField(default=False, editable=False)
     # hides the superusers' checklist
     is_setup_dismissed = models.BooleanField(default=False, editable=False)
+    # when an administrator turned the weekly digest on; it quotes no older post
+    digest_since = models.DateTimeField(null=True, editable=False)
 
     class Meta:
         verbose_name = verbose_name_plural = gettext_lazy("name, logo and colour")

@@ -1,6 +1,7 @@
 """The API's operations on accounts and relations: see `operations.declaring`."""
 
 from accounts.operations.announcements import list_announcements, mark_announcement_read
+from accounts.operations.answers import get_answer_table, list_unanswered
 from accounts.operations.apps import (
     decide_app_request,
     issue_app_token,
@@ -117,6 +118,7 @@ from accounts.operations.preferences import (
     list_featured_tags,
     save_position,
     stop_broadcast_mail,
+    stop_digest,
     unfeature_tag,
     update_preferences,
 )

@@ -9,7 +9,6 @@ from accounts.mail import lateness, texts
 from accounts.models import MemberGroup, Membership
 from accounts.presentation import serialize_person
 from accounts.selectors import groups as group_selectors
-from accounts.selectors.broadcasts import select_mailed, select_notified
 from accounts.selectors.groups import Access, role_of
 from accounts.serializers import groups as serializers
 from accounts.services import broadcasts, groups, memberships
@@ -291,19 +290,20 @@ def leave_group(caller: SignedIn, group_id: str) -> Json:
 
 
 @operation("GET", internal=True, query=serializers.BroadcastQuery)
-def preview_group_broadcast(caller: SignedIn, tweet_id: str) -> Json:
+def preview_group_broadcast(caller: SignedIn, tweet_id: str, is_reminder: bool = False) -> Json:
     """Returns whom `notify_group` would reach, or raises the reason why it would refuse."""
-    tweet = broadcasts.get_group_post_to_broadcast(caller.viewer_id, int(tweet_id))
+    tweet = broadcasts.get_group_post_to_broadcast(
+        caller.viewer_id, int(tweet_id), is_reminder=is_reminder
+    )
     return {
-        "num_notified": select_notified(caller.viewer_id, tweet.group_id).count(),
-        "num_mailed": select_mailed(caller.viewer_id, tweet.group_id).count(),
+        **broadcasts.count_reach(tweet, is_reminder=is_reminder),
         "are_mails_late": texts.can_send() and bool(lateness.count_late()),
     }
 
 
 @operation("POST", internal=True, body=serializers.BroadcastBody)
-def notify_group(caller: SignedIn, tweet_id: str) -> None:
-    broadcasts.start_group_broadcast(caller.viewer_id, int(tweet_id))
+def notify_group(caller: SignedIn, tweet_id: str, is_reminder: bool = False) -> None:
+    broadcasts.start_group_broadcast(caller.viewer_id, int(tweet_id), is_reminder=is_reminder)
 
 
 def _find_unread(positions: dict[int, int], caller: SignedIn) -> set[int]:

@@ -12,7 +12,7 @@ from common.errors import Invalid, NotFound
 from common.text.folding import fold
 from common.text.tags import require_hashtag
 from common.times import format_time
-from common.tokens.unsubscribe_links import BROADCASTS, read_unsubscribe_link
+from common.tokens.unsubscribe_links import BROADCASTS, DIGEST, read_unsubscribe_link
 from grpc_services.clients.accounts import User
 from grpc_services.domain.constants import FOLLOWERS, PUBLIC, narrowest
 from hydration.shapes import Json
@@ -50,10 +50,15 @@ def update_preferences(caller: SignedIn, /, **changes: str | bool | None) -> Non
     services.update_preferences(user_id=caller.viewer_id, **values)
 
 
-# It has no rate limit, because a mail provider sends all its users' requests from few IP addresses.
+# These have no rate limit, because a mail provider sends its users' requests from few IP addresses.
 @operation("POST", internal=True, body=UnsubscribeBody, is_counted=False)
 def stop_broadcast_mail(caller: NoToken, link: str) -> None:
-    broadcasts.stop_broadcast_mail(user_id=read_unsubscribe_link(link, BROADCASTS))
+    broadcasts.stop_mail("mails_broadcasts", user_id=read_unsubscribe_link(link, BROADCASTS))
+
+
+@operation("POST", internal=True, body=UnsubscribeBody, is_counted=False)
+def stop_digest(caller: NoToken, link: str) -> None:
+    broadcasts.stop_mail("mails_digest", user_id=read_unsubscribe_link(link, DIGEST))
 
 
 @operation("GET", internal=True, scope="read")

@@ -1,7 +1,9 @@
 """The calls by which other services send mail."""
 
 from accounts.models import User
+from accounts.selectors.broadcasts import select_with_mailbox
 from accounts.services import mailing
+from common.tokens.answer_links import AnswerLink
 from grpc_services.clients import mails
 
 
@@ -15,6 +17,12 @@ def warn_of_deletion(*, user_id: int) -> None:
 def mail_appeal_result(*, user_id: int, is_granted: bool) -> None:
     for user in User.objects.local().filter(id=user_id, left_at=None):
         mailing.warn_owner("appeal_granted" if is_granted else "appeal_refused", user)
+
+
+@mails.find_link_owner.implement
+def find_link_owner(link: AnswerLink) -> str | None:
+    user = select_with_mailbox().filter(id=link.user_id, session_epoch=link.epoch).first()
+    return (user.display_name or user.username) if user and link.is_for(user.email) else None
 
 
 @mails.mail_unread.implement

@@ -150,6 +150,7 @@ def _serialize_preferences(preferences: Preferences) -> Row:
         "defaults": data | {"visibility": preferences.visibility},
         "page_language": preferences.page_language,
         "mails_broadcasts": preferences.mails_broadcasts,
+        "mails_digest": preferences.mails_digest,
         "last_read_id": read_id,
         "dismissed_suggestions": list(map(str, preferences.dismissed)),
     }

@@ -1,5 +1,8 @@
 """The first steps of a new site's administrator."""
 
+from django.conf import settings
+
+from accounts.mail import texts
 from accounts.models import Invitation, SiteImage, SitePage, SiteProfile, User
 
 
@@ -18,4 +21,6 @@ def find_setup_steps(user: User) -> dict[str, bool] | None:
         "invitation": Invitation.objects.exists()
         or User.objects.local().filter(is_staff=False).exists(),
     }
+    if settings.MEMBERS_ONLY and texts.can_send():
+        steps["digest"] = profile.digest_since is not None
     return None if all(steps.values()) else steps

@@ -34,8 +34,8 @@ FROM accounts_user WHERE LOWER(username) = %(name)s
 _DEFAULT_PREFERENCES = {
     field.name: field.get_default()
     for field in models.Preferences._meta.concrete_fields
-    if field.name
-    in ("visibility", "sensitive", "language", "page_language", "discoverable", "mails_broadcasts")
+    if field.name in ("visibility", "sensitive", "language", "page_language", "discoverable")
+    or field.name.startswith("mails_")
 }
 _WITH_PREFERENCES_SQL = f"""
 SELECT {", ".join([*_PUBLIC_COLUMNS, *_DEFAULT_PREFERENCES])}

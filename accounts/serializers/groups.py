@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from rest_framework import serializers
 
 from accounts.models.member_groups import MAX_CLAIM_LENGTH
+from common.http.query_flags import QueryFlagField
 from common.http.serializers import (
     FlagField,
     IdField,
@@ -102,10 +103,15 @@ class MembershipBody(StrictSerializer):
 
 class BroadcastBody(StrictSerializer):
     tweet_id = IdField()
+    is_reminder = FlagField(required=False)
 
 
-class BroadcastQuery(serializers.Serializer[Any]):
+class TweetIdQuery(serializers.Serializer[Any]):
     tweet_id = IdField()
+
+
+class BroadcastQuery(TweetIdQuery):
+    is_reminder = QueryFlagField(required=False)
 
 
 class GroupSerializer(ShapeSerializer):

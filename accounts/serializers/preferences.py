@@ -23,6 +23,7 @@ class PreferencesBody(StrictSerializer):
     page_language = TextField(max_length=MAX_CODE_LENGTH, required=False)
     discoverable = FlagField(required=False)
     mails_broadcasts = FlagField(required=False)
+    mails_digest = FlagField(required=False)
 
 
 class UnsubscribeBody(StrictSerializer):

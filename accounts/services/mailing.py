@@ -13,7 +13,7 @@ from django.db.models import Exists, Q, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from accounts.mail import broadcast, dropped, pacing, texts
+from accounts.mail import broadcast, digest, dropped, pacing, texts
 from accounts.mail.delivery import Outcome
 from accounts.mail.membership_texts import ADMIN_ADDED, ADMIN_REMOVED, DATA_LINK
 from accounts.mail.quotas import QuotaExceeded
@@ -47,6 +47,9 @@ _LEASE_DURATION = timedelta(
 _BATCH_SIZE = 100
 # It is longer than `pacing.QUOTA_PAUSE`, so that one mail that is always refused blocks no others.
 _QUOTA_RETRY_DELAY = timedelta(hours=1)
+
+# These kinds of mail wait for a turn, and are composed only then.
+_PREPARERS = dict.fromkeys(broadcast.KINDS, broadcast.prepare) | {digest.KIND: digest.prepare}
 
 # The kind of mail, by whether mentions and whether direct messages are unread.
 UNREAD_KINDS = {
@@ -124,38 +127,41 @@ def queue_unread_mail(kind: str, *, user_id: int, notification_id: int) -> None:
 def _select_due[Queued: (QueuedMail, ResetRequest)](
     model: type[Queued], now: datetime | Now
 ) -> QuerySet[Queued]:
-    """Leaves out the mails of broadcasts, which wait for their turn."""
+    """Leaves out the mails of broadcasts and digests, which wait for their turn."""
     rows = model.objects.filter(try_at__lte=now).order_by("try_at")
-    return rows.filter(~Q(kind=broadcast.KIND)) if model is QueuedMail else rows
+    return rows.filter(~Q(kind__in=_PREPARERS)) if model is QueuedMail else rows
 
 
-def _select_due_broadcast_mails(now: datetime | Now) -> QuerySet[QueuedMail]:
-    mails = QueuedMail.objects.filter(kind=broadcast.KIND, try_at__lte=now)
+def _select_due_paced_mails(now: datetime | Now) -> QuerySet[QueuedMail]:
+    """A digest takes no turn that a broadcast's mail will need."""
+    of_broadcasts = Q(kind__in=broadcast.KINDS)
+    is_needed = Exists(QueuedMail.objects.filter(of_broadcasts, try_at__lte=now + pacing.get_gap()))
+    mails = QueuedMail.objects.filter(
+        of_broadcasts | Q(~is_needed, kind=digest.KIND), try_at__lte=now
+    )
     return mails.filter(~Exists(pacing.select_future_turn(now))).order_by("try_at")
 
 
 def _select_due_turn(now: Now) -> QuerySet[BroadcastTurn]:
     """Wakes the relay at the end of the gap, instead of at its next tick."""
-    has_mail = Exists(_select_due_broadcast_mails(now))
+    has_mail = Exists(_select_due_paced_mails(now))
     return BroadcastTurn.objects.filter(has_mail, next_at__lte=now).order_by("next_at")
 
 
-@periodic.when(
-    lambda now: _select_due(QueuedMail, now), _select_due_broadcast_mails, _select_due_turn
-)
+@periodic.when(lambda now: _select_due(QueuedMail, now), _select_due_paced_mails, _select_due_turn)
 def send_mails() -> None:
     """Sends a batch of the queue. The relay calls it, and concurrent relays share the work."""
     send_due(QueuedMail, _send)
-    _send_broadcast_mail()
+    _send_paced_mail()
 
 
-def _send_broadcast_mail() -> None:
-    """Sends one mail of a broadcast, if the gap has passed and no other mail is due."""
+def _send_paced_mail() -> None:
+    """Sends one broadcast's mail or digest, if the gap has passed and no other mail is due."""
     now = timezone.now()
     if _select_due(QueuedMail, now).exists() or _select_due(ResetRequest, now).exists():
         return
-    for mail in _select_due_broadcast_mails(now).order_by("created_at")[:_BATCH_SIZE]:
-        if send := broadcast.prepare(mail):
+    for mail in _select_due_paced_mails(now).order_by("created_at")[:_BATCH_SIZE]:
+        if send := _PREPARERS[mail.kind](mail):
             _send_in_turn(mail, send)
             return
         QueuedMail.objects.filter(pk=mail.pk).delete()
@@ -219,7 +225,7 @@ def _send_unread(mail: QueuedMail) -> Outcome:
 def send_due[Queued: (QueuedMail, ResetRequest)](
     model: type[Queued], send: Callable[[Queued], Outcome]
 ) -> None:
-    """Sends a batch of due rows, except for the mails of broadcasts."""
+    """Sends a batch of due rows, except for the mails that wait for a turn."""
     for row in _select_due(model, timezone.now())[:_BATCH_SIZE]:
         _lease_and_send(row, send)
 

@@ -9,6 +9,7 @@ from accounts.models import (
     AppCode,
     Block,
     Broadcast,
+    Digest,
     DomainBlock,
     DomainChange,
     FeaturedTag,
@@ -51,7 +52,8 @@ UNCOUNTED_TABLES: list[tuple[type[Model], str, str]] = [
     *((model, "user_id", "id") for model in (FilterGroup, FeaturedTag, Passkey, FormerEmail)),
     (RecoveryCode, "user_id", "user_id"),
     (Membership, "user_id", "group_id"),
-    (Broadcast, "user_id", "tweet_id"),
+    (Broadcast, "user_id", "id"),
+    (Digest, "user_id", "user_id"),
     (Preferences, "user_id", "user_id"),
     (AnnouncementRead, "user_id", "announcement_id"),
     (AppCode, "user_id", "expires_at"),  # this table is small, as codes expire within minutes

@@ -20,6 +20,7 @@ from archives.writing.sections import Section, list_sections
 from common.errors import no_such
 from common.limits.media import MEGABYTE
 from common.storage.stored_files import open_seekable
+from common.text.spreadsheets import format_lines
 from common.times import format_time, parse_time
 from grpc_services.clients import accounts, own_data
 from grpc_services.clients.own_data import Row
@@ -103,7 +104,7 @@ class Archive:
         table = tables.TABLES.get(section.name)
         with files.temporary_file() as lines, files.temporary_file() as csv:
             if table and table.titles:
-                csv.write(tables.format_lines([table.titles]))
+                csv.write(format_lines([table.titles]))
             for rows, has_more in self._iter_pages(section):
                 if section.name == "media":
                     yield from self._copy_media(rows)
@@ -115,7 +116,7 @@ class Archive:
                     self._write_page(section, rows, has_more=has_more)
                 lines.writelines(orjson.dumps(row) + b"\n" for row in rows)
                 if table:
-                    csv.writelines(tables.format_lines(table.lines_of(row)) for row in rows)
+                    csv.writelines(format_lines(table.lines_of(row)) for row in rows)
             yield from self._copy(f"{section.name}.jsonl", lines)
             if table:
                 yield from self._copy(table.file_name, csv)

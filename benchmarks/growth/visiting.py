@@ -22,8 +22,8 @@ from django.utils.module_loading import import_string
 
 from accounts.auth import tokens
 from accounts.mail import texts
-from accounts.models import DomainChange, User
-from accounts.services import apply_domain_changes, restrictions
+from accounts.models import DomainChange, QueuedMail, User
+from accounts.services import apply_domain_changes, digests, restrictions
 from accounts.services.auth import apps, password_reset
 from accounts.services.registration import create_account
 from archives.models import UNFINISHED_STATES, Job
@@ -32,6 +32,7 @@ from benchmarks.growth import cases, factors, remote, seeding, single_sign_on
 from benchmarks.growth.cases import Case
 from common.database.transactions import execute
 from common.jobs import collect_jobs
+from common.tokens.answer_links import make_answer_url
 from deploy.local import claims
 from federation.models import Lane
 from media.models import LinkPreview
@@ -138,6 +139,15 @@ class _Placeholders(dict[str, Any]):
             return execute("tweets", f"SELECT {_SQL_BY_NAME[name]}", [])[0][0]
         if name in _CODE_MAKERS:
             return _CODE_MAKERS[name]()
+        if name == "answer_link":
+            user = User.objects.get(username="plain")
+            url = make_answer_url(
+                user_id=user.id,
+                tweet_id=int(self["call"]),
+                epoch=user.session_epoch,
+                email=user.email,
+            )
+            return url.partition("link=")[2]
         user = User.objects.get(username="joiner")
         if name == "reset":
             return password_reset.make_link(user)
@@ -178,6 +188,7 @@ def _measure_all(names: _Placeholders) -> Iterator[Cost]:
         # This first run is not measured, because the backlog that it clears grows with the site.
         import_string(path)()
         yield Cost(path, _count_buffers(partial(_run_idle, path)))
+    yield _measure_digests()
     if settings.FEDERATES:
         yield from (cost._replace(is_remote=True) for cost in _measure_remote(names))
     yield from _measure_writes(writes[first + 1 :], names)
@@ -313,6 +324,16 @@ def _browser_client(person: str) -> Client:
 @cache
 def _redis() -> redis.Redis:
     return redis.Redis.from_url(str(settings.REDIS_URL))
+
+
+@override_settings(MEMBERS_ONLY=True, DEFAULT_FROM_EMAIL="site@example.com")
+def _measure_digests() -> Cost:
+    """The job looks at every member once an hour, so its cost is linear."""
+    digests.switch_digest(is_on=True, moderator="")
+    while digests.queue_digests():
+        pass
+    QueuedMail.objects.filter(kind="digest").delete()
+    return Cost("queue_digests", _count_buffers(digests.queue_digests), is_linear=True)
 
 
 def _run_idle(path: str) -> None:

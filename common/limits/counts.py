@@ -2,6 +2,7 @@
 
 MAX_ALIASES = 5  # the accounts on other servers that may move to one account
 MAX_BROADCASTS_PER_DAY = 5  # to everybody, and to each group
+MAX_REMINDERS = 3  # of one poll
 MAX_DOMAIN_BLOCKS = 20_000
 MAX_GROUPS = 200  # on a site
 MAX_GROUP_ADDITIONS = 500  # people in one request

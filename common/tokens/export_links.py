@@ -3,12 +3,12 @@
 from typing import NamedTuple
 
 from django.core import signing
-from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
 from common.errors import Invalid
 from common.ids import new_id
 from common.limits.periods import JOB_RETENTION
+from common.tokens.fingerprints import fingerprint_of
 
 _SALT = "export_links"
 
@@ -19,11 +19,11 @@ class ExportLink(NamedTuple):
     email_fingerprint: str
 
     def is_for(self, email: str) -> bool:
-        return self.email_fingerprint == _fingerprint(email)
+        return self.email_fingerprint == fingerprint_of(email, salt=_SALT)
 
 
 def make_export_link(user_id: int, email: str) -> str:
-    return signing.dumps([user_id, new_id(), _fingerprint(email)], salt=_SALT)
+    return signing.dumps([user_id, new_id(), fingerprint_of(email, salt=_SALT)], salt=_SALT)
 
 
 def read_export_link(link: str) -> ExportLink:
@@ -36,8 +36,3 @@ def read_export_link(link: str) -> ExportLink:
 
 def outdated_link_error() -> Invalid:
     return Invalid.of_field("link", _("is no longer valid; ask an administrator for a new one"))
-
-
-def _fingerprint(email: str) -> str:
-    """Hides the e-mail address, because proxies and browsers log links."""
-    return salted_hmac(_SALT, email.lower(), algorithm="sha256").hexdigest()[:24]

@@ -6,7 +6,7 @@ from django.utils.translation import gettext as _
 
 from common.errors import Invalid
 
-UNREAD, BROADCASTS = "", "broadcasts"
+UNREAD, BROADCASTS, DIGEST = "", "broadcasts", "digest"
 
 
 def make_unsubscribe_url(user_id: int, kind: str = UNREAD) -> str:

@@ -76,3 +76,8 @@ def find_unread(positions: dict[int, int], *, user_id: int) -> set[int]:
 @rpc(tweets.SERVICE, idempotent=True, batch=MAX_IDS)
 def find_likes(likes: Collection[Reaction]) -> dict[Reaction, int | None]:
     """Returns the likes that exist, each with its tweet's group."""
+
+
+@rpc(tweets.SERVICE, idempotent=True)
+def list_for_digest(group_ids: Collection[int], *, after_id: int) -> list[int]:
+    """Returns the newest 200 first posts that are public or in these groups, without imports."""

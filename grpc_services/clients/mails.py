@@ -1,5 +1,6 @@
 """Asks the accounts service to send mail, because only it knows the users' e-mail addresses."""
 
+from common.tokens.answer_links import AnswerLink
 from grpc_services.clients import accounts
 from grpc_services.rpcs import rpc
 
@@ -22,3 +23,8 @@ def mail_unread(
 
     Raises `TooMany` if the user has had such a mail within the last 55 minutes.
     """
+
+
+@rpc(accounts.SERVICE, idempotent=True)
+def find_link_owner(link: AnswerLink) -> str | None:
+    """Returns the member's name, if the link still fits their address, sessions and account."""

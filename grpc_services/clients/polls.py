@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 
 import msgspec
 import orjson
+from django.utils import timezone
 
 from grpc_services.domain import constants
 
@@ -35,6 +36,11 @@ class Poll:
     # The options of a remote poll as its server spells them, which a vote must repeat. It is empty
     # if they equal `options`, which are cleaned for display.
     exact_names: tuple[str, ...] = ()
+
+    @property
+    def is_open(self) -> bool:
+        """It is false for an expired poll, even if the relay has not ended it yet."""
+        return not self.ended and self.expires_at > timezone.now()
 
 
 def dump(poll: Poll | None) -> str:

@@ -176,6 +176,7 @@ class BroadcastSliced(Event):
     tweet_id: int
     author_id: int
     user_ids: tuple[int, ...]
+    is_reminder: bool = False
     at: datetime
 
 

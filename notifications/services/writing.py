@@ -108,10 +108,10 @@ def refresh(keys: Iterable[Key], *, dropped: Collection[Key] = (), is_repair: bo
         announce([key for key in batch if key not in withheld_keys])
 
 
-def delete_older(keys: Collection[Key], *, before_id: int) -> None:
+def delete_older(keys: Collection[Key], *, before_id: int, states: Collection[int] = State) -> None:
     """Deletes those of the notifications that precede `before_id`, so `refresh` makes new ones."""
     rows = find_rows(keys, find_groups(keys))
-    if old_keys := [key for key, row in rows.items() if row.id < before_id]:
+    if old_keys := [key for key, row in rows.items() if row.id < before_id and row.state in states]:
         _write(old_keys, {}, {}, is_repair=False)
 
 

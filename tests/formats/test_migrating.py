@@ -96,3 +96,21 @@ def test_an_index_that_an_interrupted_upgrade_left_is_built_again(
         else "SELECT pg_get_indexdef('accounts_user_shown_name'::regclass)"
     )
     assert "folded_name" in definition
+
+
+def test_an_upgrade_keeps_the_broadcasts_and_starts_no_digest(
+    load: Callable[[int], Database],
+) -> None:
+    database = load(7)
+    database.query(
+        "INSERT INTO accounts_broadcast (tweet_id, user_id, created_at, cursor) "
+        "VALUES (7, 1, '2026-01-01 00:00:00', 3)"
+    )
+    database.query("UPDATE accounts_preferences SET mails_broadcasts = false")
+
+    database.migrate()
+
+    rows = database.query("SELECT tweet_id, is_reminder, cursor FROM accounts_broadcast")
+    assert rows == {(7, False, 3)}
+    assert database.query("SELECT mails_digest FROM accounts_preferences") == {(False,)}
+    assert database.query("SELECT digest_since FROM accounts_siteprofile") <= {(None,)}

@@ -21,6 +21,9 @@ class Vote(models.Model):
     # The vote is valid only while this equals the poll's round. Resetting a poll therefore only
     # increments its round, and does not have to touch the votes.
     round = models.IntegerField(default=0)
+    # Only a poll that shows its voters records these.
+    voted_at = models.DateTimeField(null=True)
+    is_by_mail = models.BooleanField(default=False, db_default=False)
 
     class Meta:
         constraints: ClassVar = [

@@ -7,6 +7,8 @@ from common.errors import no_such
 from common.http.filtered_pages import Bounds, fill_page
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, serialize_cursors
 from common.ids import require_id
+from common.times import format_time
+from grpc_services.clients.participants import Answer
 from hydration.people import serialize_people
 from hydration.shapes import Json
 from hydration.shapes.users import USER_EXAMPLE
@@ -28,6 +30,12 @@ _EXAMPLE = {
     "shows_voters": False,
     "round": 0,
     "choices": [0],
+}
+_VOTER_EXAMPLE = {
+    "choices": [0],
+    "voted_at": "2026-11-23T09:10:00.000Z",
+    "is_by_mail": False,
+    "is_outdated": False,
 }
 
 
@@ -92,7 +100,7 @@ def withdraw_vote(caller: SignedIn, tweet_id: str) -> bytes:
     query=PageQuery,
     response=serializers.VotersAnswer,
     returns=responses.VoterPage,
-    response_example={"users": [USER_EXAMPLE | {"choices": [0]}], "next": None},
+    response_example={"users": [USER_EXAMPLE | _VOTER_EXAMPLE], "next": None},
 )
 def list_voters(
     caller: SignedIn, tweet_id: str, cursor: Cursor = None, limit: int = DEFAULT_LIMIT
@@ -106,13 +114,21 @@ def list_voters(
     if not (tweet.poll and tweet.poll.shows_voters):
         raise no_such("list of voters")
 
-    def serialize(voters: Sequence[polls.Voter]) -> list[Json | None]:
+    def serialize(voters: Sequence[Answer]) -> list[Json | None]:
         users = serialize_people([voter.user_id for voter in voters], viewer_id=viewer_id)
         by_id = {int(user["id"]): user for user in users}
         return [
-            by_id[id] | {"choices": list(choices)} if id in by_id else None
-            for id, choices in voters
+            by_id[voter.user_id] | describe(voter) if voter.user_id in by_id else None
+            for voter in voters
         ]
+
+    def describe(voter: Answer) -> Json:
+        return {
+            "choices": list(voter.choices),
+            "voted_at": voter.voted_at and format_time(voter.voted_at),
+            "is_by_mail": voter.is_by_mail,
+            "is_outdated": voter.is_older_than(tweet.edited_at),
+        }
 
     find = partial(polls.list_voters, tweet.id, round=tweet.poll.round)
     page = fill_page(

@@ -32,8 +32,9 @@ from messaging.pairing.databases import get_site
 from tweets import selectors
 from tweets.selectors import drafts as draft_selectors
 from tweets.selectors import groups as group_selectors
+from tweets.selectors.groups import list_for_digest
 from tweets.selectors.listings import public_with_replies
-from tweets.selectors.polls import find_voters_of_any_round
+from tweets.selectors.polls import find_voters_of_any_round, list_answers
 from tweets.selectors.versions import (
     descriptions_of,
     find_earlier_media,
@@ -98,6 +99,10 @@ def get_bookmarked_ids(user_id: int) -> list[int]:
 def find_undone(reactions: Collection[Reaction], *, kind: ReactionKind) -> set[Reaction]:
     check_option("kind", kind, get_args(ReactionKind))
     return selectors.find_undone(kind, reactions)
+
+
+participants.list_answers.implement(list_answers)
+groups.list_for_digest.implement(list_for_digest)
 
 
 @participants.get_voter_ids.implement

@@ -80,8 +80,7 @@ def asks_the_same(poll: Poll, other: Poll) -> bool:
 
 
 def is_over(poll: Poll) -> bool:
-    """Returns whether the poll has expired, even if the relay has not ended it yet."""
-    return poll.ended or poll.expires_at <= timezone.now()
+    return not poll.is_open
 
 
 def check_open(poll: Poll) -> None:

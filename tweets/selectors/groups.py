@@ -2,16 +2,19 @@
 
 from collections.abc import Collection
 
+from django.db.models import Q
+
 from common.database.index_order import newest_of
 from common.database.queries import SELECT_IDS, fetch
 from common.database.single_rows import execute_prepared
 from common.database.transactions import execute, execute_with_values
 from common.ids import MAX_ID
-from grpc_services.clients.tweets import Reaction
+from grpc_services.clients.tweets import PUBLIC, Reaction
 from tweets.models import Tweet
 from tweets.models.tweets import IN_GROUP
 from tweets.selectors.unions import select_newest
 
+_DIGEST_CANDIDATES = 200
 _PINNED_SQL = """
 SELECT id FROM tweets_tweet WHERE group_id = %(group_id)s AND pinned_in_group_at IS NOT NULL
 ORDER BY pinned_in_group_at DESC
@@ -54,6 +57,18 @@ def list_post_ids(group_ids: Collection[int], *, before_id: int | None, limit: i
     posts = Tweet.objects.filter(IN_GROUP, id__lt=before_id or MAX_ID)
     querysets = (newest_of(posts, "group_id", id) for id in group_ids)
     return [id for (id,) in execute("tweets", *select_newest(querysets, "id", limit))]
+
+
+def list_for_digest(group_ids: Collection[int], *, after_id: int) -> list[int]:
+    posts = Tweet.objects.filter(
+        Q(visibility=PUBLIC) | Q(group_id__in=group_ids),
+        id__gt=after_id,
+        imported=False,
+        url="",
+        repost_of=None,
+        parent_id=None,
+    )
+    return list(posts.order_by("-id").values_list("id", flat=True)[:_DIGEST_CANDIDATES])
 
 
 def list_pinned_ids(group_id: int) -> list[int]:

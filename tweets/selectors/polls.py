@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Collection, Mapping
 from dataclasses import replace
-from typing import NamedTuple
 
 from django.conf import settings
 from django.db.models import Count, Q
@@ -11,6 +10,7 @@ from django.db.models import Count, Q
 from common.http.pagination import Page, cut_page
 from grpc_services.clients import enforcement, polls
 from grpc_services.clients.calls import MAX_IDS
+from grpc_services.clients.participants import Answer
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import MarkKey
 from tweets.models import Tweet, Vote
@@ -18,20 +18,18 @@ from tweets.models.polls import WITHDRAWN_ROUND
 from tweets.rules.polls import is_over
 
 
-class Voter(NamedTuple):
-    user_id: int
-    choices: tuple[int, ...]
-
-    @property
-    def key(self) -> int:
-        return self.user_id
-
-
-def list_voters(tweet_id: int, after_id: int | None, limit: int, *, round: int) -> list[Voter]:
+def list_voters(
+    tweet_id: int, after_id: int | None, limit: int | None, *, round: int
+) -> list[Answer]:
     """Returns the round's voters in order of id. The caller checks that the poll shows them."""
     votes = Vote.objects.filter(tweet_id=tweet_id, round=round, user_id__gt=after_id or 0)
-    rows = votes.order_by("user_id").values_list("user_id", "choices")[:limit]
-    return [Voter(user_id, tuple(map(int, choices))) for user_id, choices in rows]
+    rows = votes.order_by("user_id").values_list(*Answer._fields)[:limit]
+    return [Answer(id, tuple(map(int, choices)), *details) for id, choices, *details in rows]
+
+
+def list_answers(tweet_id: int) -> list[Answer]:
+    poll = _find_poll(tweet_id)
+    return list_voters(tweet_id, None, None, round=poll.round) if poll and poll.shows_voters else []
 
 
 def has_remote_voter(tweet_id: int, poll: Poll) -> bool:

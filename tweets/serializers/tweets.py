@@ -65,8 +65,9 @@ class PollBody(StrictSerializer):
 
     options = ListField(
         child=LineField(max_length=polls.MAX_OPTION_LENGTH),
-        min_length=MIN_POLL_OPTIONS,
+        min_length=1,
         max_length=MAX_POLL_OPTIONS,
+        help_text="at least two; with `shows_voters`, a single option asks for a confirmation",
     )
     expires_in = CountField(
         required=False,
@@ -87,6 +88,9 @@ class PollBody(StrictSerializer):
         return options
 
     def validate(self, attrs: dict[str, Any]) -> dict[str, Any]:
+        if len(attrs["options"]) < MIN_POLL_OPTIONS and not attrs.get("shows_voters"):
+            problem = _("must be two or more, unless the poll has `shows_voters`")
+            raise serializers.ValidationError({"options": [problem]})
         if attrs.get("shows_voters") and attrs.get("hide_totals"):
             raise serializers.ValidationError({"hide_totals": _("cannot go with `shows_voters`")})
         return attrs
@@ -306,6 +310,9 @@ class VoterSerializer(UserSerializer):
     choices = serializers.ListField(
         child=serializers.IntegerField(), help_text="positions in the poll's options, from 0"
     )
+    voted_at = serializers.DateTimeField(allow_null=True, help_text="null for an old vote")
+    is_by_mail = serializers.BooleanField(help_text="it came through the link in an e-mail")
+    is_outdated = serializers.BooleanField(help_text="it is older than the tweet's last edit")
 
 
 class VotersAnswer(serializers.Serializer[Any]):

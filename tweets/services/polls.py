@@ -43,12 +43,15 @@ def vote(
     choices: Collection[int],
     round: int | None = None,
     expects_secrecy: bool = False,
+    is_by_mail: bool = False,
 ) -> TweetRecord:
     """Votes and returns the tweet's new state. A repost's id refers to the original tweet.
 
     Repeating a vote succeeds. A different vote replaces the first if the poll shows its voters, and
     fails otherwise. `round` is the round whose options the voter has read. `expects_secrecy` means
     that the voter saw no warning about names.
+
+    In a poll that shows its voters, repeating a vote after an edit renews its time.
     """
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.poll is None:
@@ -71,10 +74,14 @@ def vote(
             check_vote(poll, options)
         elif old_digits != digits:
             raise Conflict(_("you have already voted in this poll"))
-        if old_digits != digits:
-            row = row or Vote(tweet_id=tweet.id, user_id=user_id)
+        row = row or Vote(tweet_id=tweet.id, user_id=user_id)
+        is_outdated = tweet.edited_at and not (row.voted_at and row.voted_at >= tweet.edited_at)
+        if old_digits != digits or (poll.shows_voters and is_outdated):
             row.choices, row.round = digits, poll.round
+            if poll.shows_voters:
+                row.voted_at, row.is_by_mail = timezone.now(), is_by_mail
             row.save()
+        if old_digits != digits:
             if old_digits:
                 poll = count_vote(poll, tuple(map(int, old_digits)), -1)
             poll = count_vote(poll, options, +1)

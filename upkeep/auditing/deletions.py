@@ -11,7 +11,7 @@ from django.utils import timezone
 import accounts.selectors
 import accounts.services
 import tweets.services
-from accounts.models import Follow, FormerUsername, Identity, LastUnreadMail, Login, User
+from accounts.models import Digest, Follow, FormerUsername, Identity, LastUnreadMail, Login, User
 from accounts.services.removal import DOMAIN_TABLES, UNCOUNTED_TABLES
 from common.database.transactions import alias
 from common.ids import first_id_at
@@ -56,6 +56,7 @@ def _list_user_rows() -> list[_UserRows]:
         _UserRows("a link to the provider", Identity.objects.all()),
         _UserRows("former usernames", FormerUsername.objects.all()),
         _UserRows("a record of mail", LastUnreadMail.objects.all()),
+        _UserRows("a record of digests", Digest.objects.all()),
     ]
 
     # The services list their other tables themselves, so those are labelled by their models.

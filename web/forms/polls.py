@@ -32,7 +32,7 @@ def read_poll(form: Mapping[str, Any]) -> Json | None:
 
 def check_poll(poll: Json | None) -> None:
     """Rejects the usual mistakes, with friendlier messages than the API's."""
-    if poll and len(poll["options"]) < MIN_POLL_OPTIONS:
+    if poll and len(poll["options"]) < (1 if poll.get("shows_voters") else MIN_POLL_OPTIONS):
         problem = ngettext(
             "a poll needs at least %(num)s option",
             "a poll needs at least %(num)s options",

@@ -14,6 +14,7 @@ from accounts import operations as accounts
 from common.errors import Invalid
 from common.http.pagination import MAX_LIMIT
 from common.idempotency import derive_form_key
+from common.limits.counts import MAX_REMINDERS
 from grpc_services.domain.constants import (
     MAX_GROUP_DESCRIPTION_LENGTH,
     MAX_GROUP_NAME_LENGTH,
@@ -135,14 +136,17 @@ def change_member(request: Request, slug: str, name: str) -> HttpResponse:
 @signed_in
 def notify(request: Request, tweet_id: str) -> HttpResponse:
     tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]
-    reach = accounts.preview_group_broadcast(tweet_id)
+    is_reminder = "remind" in request.GET or "remind" in request.POST
+    reach = accounts.preview_group_broadcast(tweet_id, is_reminder)
 
     def save() -> HttpResponse:
-        accounts.notify_group(tweet_id)
-        messages.success(request, _("The group is being notified."))
+        accounts.notify_group(tweet_id, is_reminder)
+        done = _("They are being reminded.") if is_reminder else _("The group is being notified.")
+        messages.success(request, done)
         return redirect_back(request, tweet_url(tweet))
 
     context = {"tweet": tweet, "back": tweet_url(tweet), "next": find_return_url(request)}
+    reach |= {"is_reminder": is_reminder, "max_reminders": MAX_REMINDERS}
     return handle_form(request, "group_notify.html", save, **context, **reach)
 
 

@@ -212,7 +212,8 @@ def queue(request: Request) -> HttpResponse:
 
 def _redirect_to_admin(request: Request, *, is_administrator: bool) -> HttpResponse:
     if own_tweet_id := request.GET.get("notify"):
-        return redirect("admin:notify_everybody", require_id(own_tweet_id, "tweet"))
+        page = reverse("admin:notify_everybody", args=[require_id(own_tweet_id, "tweet")])
+        return redirect(f"{page}?remind" if "remind" in request.GET else page)
     if tweet_id := request.GET.get("tweet"):
         tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]
         case = reverse("admin:moderation_case_change", args=[tweet["user_id"]])

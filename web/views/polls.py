@@ -1,4 +1,4 @@
-"""Votes in polls, and the table of who voted."""
+"""Votes in polls, and the tables of who has and has not voted."""
 
 from collections import Counter
 from collections.abc import Callable
@@ -6,9 +6,10 @@ from collections.abc import Callable
 from django.http import HttpResponse
 from django.utils.translation import gettext as _
 
-from common.errors import Conflict, Invalid
+from accounts import operations as accounts
+from common.errors import Conflict, Forbidden, Invalid, NotFound
 from common.http.pagination import MAX_LIMIT
-from operations.responses import TweetResponse
+from operations.responses import TweetResponse, UnansweredPage, VoterPage
 from tweets import operations as tweets
 from web.pages.decorators import signed_in
 from web.pages.redirects import redirect_back
@@ -39,18 +40,45 @@ def withdraw(request: Request, tweet_id: str) -> HttpResponse:
 
 @signed_in
 def voters(request: Request, name: str, tweet_id: str) -> HttpResponse:
-    listing = tweets.list_voters(tweet_id, cursor=request.GET.get("cursor"), limit=MAX_LIMIT)
+    cursor, shows_missing = request.GET.get("cursor"), "missing" in request.GET
+    listing: UnansweredPage | VoterPage
+    missing: UnansweredPage | None
+    if shows_missing:
+        listing = missing = accounts.list_unanswered(tweet_id, cursor=cursor, limit=MAX_LIMIT)
+    else:
+        listing = tweets.list_voters(tweet_id, cursor=cursor, limit=MAX_LIMIT)
+        missing = _find_missing(tweet_id)
     tweet = tweets.get_thread(tweet_id, limit=1)["tweet"]
     return render_list(
         request,
         "voters.html",
         "voters.html",
         cursor=listing["next"],
-        voters=listing["users"],
+        users=listing["users"],
+        missing=missing,
+        shows_missing=shows_missing,
+        tweet=tweet,
         poll=tweet["poll"],
         question=tweet.get("content_warning") or tweet["content"],
         back=chat_or_tweet_url(tweet),
     )
+
+
+@signed_in
+def download_answers(request: Request, name: str, tweet_id: str) -> HttpResponse:
+    # Excel needs the byte order mark to read the file as UTF-8.
+    content = accounts.get_answer_table(tweet_id)["csv"].encode("utf-8-sig")
+    headers = {"Content-Disposition": f'attachment; filename="answers-{tweet_id}.csv"'}
+    headers["Cache-Control"] = "no-store"
+    return HttpResponse(content, content_type="text/csv; charset=utf-8", headers=headers)
+
+
+def _find_missing(tweet_id: str) -> UnansweredPage | None:
+    """Returns None unless the visitor organizes the poll."""
+    try:
+        return accounts.list_unanswered(tweet_id, limit=1)
+    except Forbidden, NotFound:
+        return None
 
 
 def _read_choices(request: Request, tweet_id: str) -> list[int]:

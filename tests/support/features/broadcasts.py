@@ -5,8 +5,13 @@ from collections.abc import Iterator
 import pika
 import pytest
 from django.conf import settings as site
+from django.core import mail
+from django.utils import timezone
 from pytest_django import Settings
 
+from accounts.models import BroadcastTurn, QueuedMail
+from accounts.services.broadcasts import send_broadcasts
+from accounts.services.mailing import send_mails
 from messaging.broker import aside_queue, broker, dead_queue
 from messaging.worker import workers
 from notifications.handlers import BROADCASTS
@@ -27,3 +32,13 @@ def club(settings: Settings, empty_queues: None) -> Iterator[None]:
             for name in (str, aside_queue, dead_queue):
                 rabbitmq.channel().queue_delete(name(BROADCASTS.queue))
         broker().close()
+
+
+def deliver_all() -> list[mail.EmailMessage]:
+    """Queues the mails of broadcasts, and sends all queued mails without their gaps."""
+    send_broadcasts()
+    mail.outbox.clear()
+    while QueuedMail.objects.update(try_at=timezone.now()):
+        BroadcastTurn.objects.all().delete()
+        send_mails()
+    return list(mail.outbox)

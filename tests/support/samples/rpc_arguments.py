@@ -8,6 +8,7 @@ from django.utils import timezone
 
 from common.drift import Drift
 from common.ids import MAX_ID
+from common.tokens.answer_links import AnswerLink
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.groups import Reader
 from grpc_services.clients.imports import (
@@ -110,6 +111,7 @@ class Subjects:
             "kind": "like",
             "likes": [(tweet_id, user_id)],
             "limit": 100,
+            "link": AnswerLink(user_id, tweet_id, 0, "", 0.0),
             "list_id": self.list_id,
             "member": "",
             "names": ["a"],

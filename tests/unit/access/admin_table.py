@@ -103,6 +103,8 @@ POST    /admin/accounts/announcement/<object_id>/change/    302     302    302  
 GET     /admin/accounts/announcement/<object_id>/           302     302    302    302        302
 POST    /admin/accounts/announcement/<object_id>/           302     302    302    302        302
 
+GET     /admin/accounts/digest/                             302     302    302    302        404
+POST    /admin/accounts/digest/                             302     302    302    302        404
 GET     /admin/accounts/siteprofile/                        302     302    302    302        200
 POST    /admin/accounts/siteprofile/                        302     302    302    302        302
 GET     /admin/accounts/invitation/                         302     302    302    302        200

@@ -131,6 +131,7 @@ POST    /tweet/<tweet_id>/reply                             401     200    200  
 POST    /tweet/<tweet_id>/vote                              401     403    200    401        200
 DELETE  /tweet/<tweet_id>/vote                              401     409    409    401        409
 GET     /tweet/<tweet_id>/voters                            401     404    404    401        404
+GET     /tweet/<tweet_id>/unanswered                        401     404    404    401        404
 POST    /tweet/<tweet_id>/like                              401     200    200    401        200
 DELETE  /tweet/<tweet_id>/like                              401     200    200    401        200
 POST    /tweet/<tweet_id>/repost                            401     200    200    401        200

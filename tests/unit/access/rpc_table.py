@@ -47,6 +47,7 @@ accounts.Calls/imports.add_relations                 401     found    found    f
 accounts.Calls/languages.find_choices                401     none     none     none       none
 accounts.Calls/lists.get_member_ids                  401     none     404      404        404
 accounts.UnrepeatableCalls/mails.mail_appeal_result  401     none     none     none       none
+accounts.Calls/mails.find_link_owner                 401     none     none     none       none
 accounts.Calls/mails.mail_unread                     401     none     none     none       none
 accounts.UnrepeatableCalls/mails.warn_of_deletion    401     none     none     none       none
 accounts.UnrepeatableCalls/own_data.check_password   401     none     none     401        none
@@ -109,6 +110,7 @@ tweets.Calls/enforcement.remove_previews             401     none     none     n
 tweets.Calls/enforcement.remove_tweets               401     none     none     none       none
 tweets.Calls/groups.find_likes                       401     none     none     none       none
 tweets.Calls/groups.find_unread                      401     none     none     none       none
+tweets.Calls/groups.list_for_digest                  401     found    found    found      found
 tweets.Calls/groups.list_pinned_ids                  401     none     none     none       none
 tweets.Calls/groups.list_post_ids                    401     none     none     none       none
 tweets.Calls/imports.add_bookmarks                   401     found    found    found      found
@@ -119,6 +121,7 @@ tweets.Calls/own_data.count_rows                     401     found    none     n
 tweets.Calls/own_data.get_rows                       401     found    none     none       none
 tweets.Calls/participants.find_involved_ids          401     none     none     none       none
 tweets.Calls/participants.get_involved_ids           401     none     none     none       none
+tweets.Calls/participants.list_answers               401     none     none     none       none
 tweets.Calls/participants.get_voter_ids              401     none     none     none       none
 tweets.Calls/public_entries.get_author_ids           401     found    found    found      found
 tweets.Calls/remote_images.attach                    401     none     none     none       none

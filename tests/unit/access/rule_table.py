@@ -12,6 +12,11 @@ accounts.reset_password      has_trusted_email=no is_unused=yes is_members_only=
 accounts.reset_password      has_trusted_email=no is_unused=no is_members_only=no    forbidden
 accounts.count_waiting       is_staff=yes                             allowed
 accounts.count_waiting       is_staff=no                              forbidden
+accounts.list_unanswered     is_in_group=yes is_leader=yes is_author=no is_moderator=no  allowed
+accounts.list_unanswered     is_in_group=yes is_leader=no is_author=yes is_moderator=no  allowed
+accounts.list_unanswered     is_in_group=yes is_leader=no is_author=no is_moderator=yes  forbidden
+accounts.list_unanswered     is_in_group=no is_leader=no is_author=no is_moderator=yes   allowed
+accounts.list_unanswered     is_in_group=no is_leader=no is_author=yes is_moderator=no   forbidden
 accounts.notify_everybody    is_moderator=yes is_author=yes           allowed
 accounts.notify_everybody    is_moderator=yes is_author=no            forbidden
 accounts.notify_everybody    is_moderator=no is_author=yes            forbidden

@@ -4,27 +4,32 @@ The model knows only who may read each group. Each text holds its own secret.
 """
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from dataclasses import dataclass
+from datetime import timedelta
 from html import unescape
 from ipaddress import ip_network
-from itertools import count
+from itertools import count, product
 from typing import Any
 
 import hypothesis
 import pytest
 from django.conf import settings
+from django.test import Client as Browser
 from django.utils import timezone
 from elasticsearch.dsl import connections
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule, run_state_machine_as_test
 
 from accounts import services as accounts
-from accounts.models import MemberGroup, QueuedMail
+from accounts.models import MemberGroup, QueuedMail, SiteProfile, User
 from accounts.services.broadcasts import send_broadcasts
+from accounts.services.digests import switch_digest
 from common.fediverse.ids import tweet_uri
 from common.outgoing.client import Client
+from common.tokens.answer_links import make_answer_url
 from mastodon_api.ids import status_id
 from messaging.models import OutboxEvent
 from notifications.models import Notification
@@ -34,10 +39,9 @@ from tests.conftest import is_real
 from tests.support.draining import drain
 from tests.support.factories import UserFactory
 from tests.support.features import groups, jobs, live
-from tests.support.features.broadcasts import club  # noqa: F401 fixture
+from tests.support.features.broadcasts import club, deliver_all  # noqa: F401 fixture
 from tests.support.features.drafts import later, make_due, save
 from tests.support.features.federating import Network, share
-from tests.support.features.mailbox import deliver
 from tests.support.features.moderation import make_moderator
 from tests.support.features.push import PushService
 from tests.support.features.search import INDICES
@@ -133,6 +137,7 @@ class Groups(RuleBasedStateMachine):
         self.post("member", 0, way, "picture")
         self.post("leader", 1, "api", "poll")
         self.post("leader", 0, way, "document")
+        self.post("leader", 0, "api", "poll")
         self.reply("leader", 0, way)
         for name in LOCAL[:3]:
             self.bookmark(name, 0)
@@ -260,13 +265,12 @@ class Groups(RuleBasedStateMachine):
         drain()
         self.viewers["administrator"].person.post(marker)
         self.world.push.send()
-        QueuedMail.objects.update(try_at=timezone.now())
-        mails = deliver()
+        mails = self._deliver_mails()
         for name, stream in self.streams.items():
             while marker not in (event := str(stream.next())):
                 yield name, event
             yield name, str(self.world.push.read(self.devices[name]))
-            yield name, mails.get(self.users[name].email, "")
+            yield from ((name, text) for text in mails[self.users[name].email])
         self.world.push.site.received.clear()
         if self.world.fediverse and self.remote:
             self.world.fediverse.run()
@@ -274,11 +278,31 @@ class Groups(RuleBasedStateMachine):
             for post in self.posts:
                 yield ANONYMOUS, self.world.fediverse.get(tweet_uri(int(post.id)), self.remote).text
 
+    def _deliver_mails(self) -> dict[str, list[str]]:
+        """Returns the mails by address, with a digest for everybody."""
+        users, mails = self.users.values(), defaultdict(list)
+        switch_digest(is_on=True, moderator="")
+        SiteProfile.objects.update(digest_since=timezone.now() - timedelta(days=1))
+        User.objects.filter(id__in=[user.id for user in users]).update(last_login=None)
+        QueuedMail.objects.bulk_create(QueuedMail(kind="digest", user_id=user.id) for user in users)
+        for message in deliver_all():
+            mails[message.to[0]].append(f"{message.subject} {message.body}")
+        return mails
+
+    def _check_answer_pages(self, posts: list[Post]) -> None:
+        """Gives everybody a link, as if they had been members when it was mailed."""
+        for (name, user), post in product(self.users.items(), posts):
+            url = make_answer_url(
+                user_id=user.id, tweet_id=int(post.id), epoch=user.session_epoch, email=user.email
+            )
+            self._check(name, "a mailed link", Browser().get(url[url.index("/answer") :]).text)
+
     def _check_routes(self) -> None:
         if is_real():
             connections.get_connection().indices.refresh(index=INDICES, ignore_unavailable=True)
         authors = [self.users[name] for name in LOCAL[:2]]
-        posts = [*self.posts[:3], *self.posts[3:][-2:]]
+        posts = [*self.posts[:5], *self.posts[5:][-1:]]
+        self._check_answer_pages(posts)
         things: dict[str, Any] = {
             "tweets": [post.id for post in posts],
             "statuses": [status_id(post.id) for post in posts],
@@ -340,6 +364,7 @@ class Groups(RuleBasedStateMachine):
         viewer, row = self.viewers[name], self.groups[group]
         secret, warning, detail = (self._make_secret(group, name) for _ in range(3))
         text, media_ids, options = self._text(secret), [], [detail, "no"] * (extra == "poll")
+        named_poll = {"options": options, "shows_voters": True}
         if extra == "picture":
             self.media_ids.append(id := make_image(viewer.person.id, alt=detail).id)
             self.secrets[str(id)], media_ids = (group, name), [str(id)]
@@ -349,7 +374,7 @@ class Groups(RuleBasedStateMachine):
             media_ids = [str(document.id)]
         if way == "api":
             body: dict[str, Any] = {"content": text, "content_warning": warning}
-            body |= {"media_ids": media_ids} | ({"poll": {"options": options}} if options else {})
+            body |= {"media_ids": media_ids} | ({"poll": named_poll} if options else {})
             path = f"/tweet/{parent_id}/reply" if parent_id else "/tweet"
             viewer.api.post(path, body if parent_id else body | {"group_id": str(row.id)})
         elif way == "page":

@@ -67,6 +67,7 @@ read_new_identity register_identity link_identity link_identity_by_mail reclaim_
 release_email list_actions_suspended answer_action_suspended stop_mail stop_broadcast_mail
 register_app read_app_request issue_app_token open_app_session revoke_app_token register_by_app
 start_mailed_export find_mailed_export read_reclaim_link
+stop_digest read_mailed_poll answer_mailed_poll
 """
 
 

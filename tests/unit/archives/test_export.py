@@ -22,9 +22,9 @@ from archives import files
 from archives.models import Job
 from archives.services import pruning
 from archives.writing.sections import SECTIONS, list_sections
-from archives.writing.tables import format_lines
 from common.chat_ids import chat_id_of
 from common.limits.media import MEGABYTE
+from common.text.spreadsheets import format_lines
 from media import selectors as of_media
 from moderation import selectors as of_moderation
 from moderation.models import Action, Case

@@ -97,7 +97,7 @@ LEFT_OUT = {
     ],
     "expires with its session, and the settings list it until then": ["accounts.Login"],
     "is work in progress": [
-        *("accounts.Broadcast", "accounts.BroadcastTurn"),
+        *("accounts.Broadcast", "accounts.BroadcastTurn", "accounts.Digest"),
         *("accounts.DomainChange", "accounts.SuspendedFollower"),
         "accounts.LastUnreadMail",
         *("accounts.QueuedMail", "tweets.IdempotencyKey", "tweets.Recount", "tweets.Completion"),

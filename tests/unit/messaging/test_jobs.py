@@ -60,7 +60,7 @@ def test_the_workers_commands_run_each_of_their_jobs_once(settings: Settings) ->
             {"apply_domain_changes", "apply_moves", "evict_oldest", "prune_remote_posts"}
             | {"remove_suspended_followers"},
         ),
-        ("MEMBERS_ONLY", {"send_broadcasts"}),
+        ("MEMBERS_ONLY", {"send_broadcasts", "queue_digests"}),
         ("OIDC_ISSUER", {"expire_identities"}),
     ],
 )

@@ -21,9 +21,9 @@ export function fillPoll(container, values) {
 }
 
 document.addEventListener("click", ({ target }) => {
-  if (!target.matches("[data-remove-poll]")) return;
-  const { form } = target;
-  fillPoll(form);
+  const { form, dataset } = target;
+  if (!dataset?.fillPoll) return;
+  fillPoll(form, JSON.parse(dataset.fillPoll));
   form.querySelector(".polling > summary").focus();
   form.dispatchEvent(new Event("input", { bubbles: true }));
 });

@@ -5,7 +5,8 @@ import { request } from "./requests.js";
 const pollsOf = (id) => document.querySelectorAll(`.tweet[data-id="${id}"] [data-poll="${id}"]`);
 
 function updateCounts(element, { options, num_voters }) {
-  element.querySelector(".voters").textContent = ngettext("%(num)s voter", "%(num)s voters", num_voters);
+  element.querySelector(".voters").textContent =
+    options.length > 1 ? ngettext("%(num)s voter", "%(num)s voters", num_voters) : ngettext("%(num)s confirmation", "%(num)s confirmations", num_voters);
   const maxVotes = Math.max(...options.map((option) => option.num_votes));
   element.querySelectorAll("li:has(progress)").forEach((row, index) => {
     const [value, max] = [options[index].num_votes, num_voters || 1];

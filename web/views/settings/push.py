@@ -83,7 +83,7 @@ def push_settings(request: Request) -> HttpResponse:
         save,
         is_offered=settings.PUSH,
         mail=_find_mail_setting(),
-        mails_broadcasts=_find_broadcast_setting(),
+        preferences=_find_mail_preferences(),
         is_on=subscription is not None,
         push_days=settings.SESSION_DAYS - 1,  # a subscription ends a day before its session
         choices=_CHOICES,
@@ -130,11 +130,11 @@ def _find_mail_setting() -> Json | None:
         return None
 
 
-def _find_broadcast_setting() -> bool | None:
+def _find_mail_preferences() -> Json | None:
     """Returns None on a public site, on a site without mail, and while accounts is down."""
     try:
         is_offered = settings.MEMBERS_ONLY and accounts.get_site()["sends_email"]
-        return accounts.get_preferences()["mails_broadcasts"] if is_offered else None
+        return accounts.get_preferences() if is_offered else None
     except Unavailable:
         return None
 

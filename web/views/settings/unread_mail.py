@@ -1,4 +1,4 @@
-"""Turns the mails about unread notifications and about posts for everybody on and off."""
+"""Turns the mails about unread notifications, posts for everybody and the digest on and off."""
 
 from functools import partial
 
@@ -11,7 +11,7 @@ from django.views.decorators.csrf import csrf_exempt
 from accounts import operations as accounts
 from common.errors import Invalid, Malformed
 from common.site.members_only import require_members_only
-from common.tokens.unsubscribe_links import BROADCASTS
+from common.tokens.unsubscribe_links import BROADCASTS, DIGEST
 from notifications import operations as notifications
 from web.outdated_pages import takes_any_version
 from web.pages.decorators import page, signed_in
@@ -30,7 +30,8 @@ def save(request: Request) -> HttpResponse:
 @signed_in
 def save_for_broadcasts(request: Request) -> HttpResponse:
     require_members_only()
-    accounts.update_preferences(mails_broadcasts="broadcasts" in request.POST)
+    form = request.POST
+    accounts.update_preferences(mails_broadcasts=BROADCASTS in form, mails_digest=DIGEST in form)
     messages.success(request, _("Your choice is saved."))
     return redirect("/settings/notifications")
 
@@ -43,13 +44,13 @@ def unsubscribe(request: Request) -> HttpResponse:
 
     The link alone authorizes it. A GET only shows a button, because mail scanners open links.
     """
-    is_for_broadcasts = request.GET.get("from") == BROADCASTS
-    render = partial(render_page, request, "unsubscribe.html", is_for_broadcasts=is_for_broadcasts)
+    kind = request.GET.get("from", "")
+    render = partial(render_page, request, "unsubscribe.html", kind=kind)
     if request.method != "POST":
         return render()
-    stop_mail = accounts.stop_broadcast_mail if is_for_broadcasts else notifications.stop_mail
+    operations = {BROADCASTS: accounts.stop_broadcast_mail, DIGEST: accounts.stop_digest}
     try:
-        stop_mail(request.GET.get("link", ""))
+        operations.get(kind, notifications.stop_mail)(request.GET.get("link", ""))
     except Invalid, Malformed:
         return render(status=422, is_refused=True)
     return render(is_done=True)

@@ -60,5 +60,6 @@ def _list_steps(is_done: dict[str, bool]) -> list[Step]:
         "contact": (_("Say how to contact you"), page_url("contact")),
         "tweet": (_("Write a first post"), "/compose"),
         "invitation": (_("Invite somebody"), reverse("admin:accounts_invitation_add")),
+        "digest": (_("Turn on the weekly digest"), reverse("admin:accounts_digest_changelist")),
     }
-    return [Step(label, url, is_done[name]) for name, (label, url) in links.items()]
+    return [Step(*links[name], is_done[name]) for name in links if name in is_done]

@@ -5,10 +5,10 @@ from collections.abc import Callable
 
 import pytest
 
-from archives.writing.tables import format_lines
 from common.observability.logs import redact
 from common.text import length, phrases
 from common.text.normalizing import to_normal_form
+from common.text.spreadsheets import format_lines
 from common.text.tags import find_hashtags
 from search.parsing import query
 from tests.support.linear import assert_linear
