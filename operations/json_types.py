@@ -182,6 +182,7 @@ class Voter(User):
     voted_at: str | None
     is_by_mail: bool
     is_outdated: bool
+    is_outsider: bool
 
 
 class GroupSummary(TypedDict):

@@ -85,7 +85,8 @@ class VoterPage(Page):
 class UnansweredPage(Page):
     users: list[User]
     total: int
-    may_remind: bool
+    num_outdated: int
+    next_step: str | None
 
 
 class GroupResponse(TypedDict):

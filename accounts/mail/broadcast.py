@@ -46,8 +46,9 @@ def format_text(tweet: tweets.Tweet) -> str:
     """Returns all that a mail quotes of the post."""
     if answers.is_behind_warning(tweet):
         return format_warning(tweet.content_warning)
-    options, names = tweet.poll.options if tweet.poll else (), _list_names(tweet)
-    parts = (tweet.content, _format_list(_("Options:"), options), _format_list(_("Files:"), names))
+    has_choice = tweet.poll and not answers.is_confirmation(tweet.poll)
+    options = _format_list(_("Options:"), tweet.poll.options) if tweet.poll and has_choice else ""
+    parts = (tweet.content, options, _format_list(_("Files:"), _list_names(tweet)))
     return "\n\n".join(filter(None, parts)) or _("The post has no text.")
 
 
@@ -78,8 +79,7 @@ def _send(tweet: tweets.Tweet, *, author: User, user: User, is_reminder: bool) -
 
 def _list_paragraphs(tweet: tweets.Tweet, *, author: User, user: User) -> Iterator[str]:
     """The first paragraph says who wants what by when."""
-    name = to_line(author.display_name) or author.username
-    poll = None if answers.is_behind_warning(tweet) else tweet.poll
+    name, poll = to_line(author.display_name) or f"@{author.username}", tweet.poll
     if poll and poll.is_open:
         if answers.is_confirmation(poll):
             request = _("%(name)s asks you to confirm this post by %(time)s.")
@@ -87,15 +87,26 @@ def _list_paragraphs(tweet: tweets.Tweet, *, author: User, user: User) -> Iterat
             request = _("%(name)s asks for your answer by %(time)s.")
         yield request % {"name": name, "time": _format_time(poll.expires_at)}
     values = {"name": name, "author": author.username, "time": _format_time(tweet.created_at)}
-    yield _("%(name)s (@%(author)s) wrote on %(time)s:") % values
+    if name == f"@{author.username}":
+        yield _("@%(author)s wrote on %(time)s:") % values
+    else:
+        yield _("%(name)s (@%(author)s) wrote on %(time)s:") % values
     yield format_text(tweet)
     if answers.takes_answers_by_mail(tweet):
         url = make_answer_url(
-            user_id=user.id, tweet_id=tweet.id, epoch=user.session_epoch, email=user.email
+            user_id=user.id,
+            tweet_id=tweet.id,
+            epoch=user.session_epoch,
+            email=user.email,
+            question=answers.digest_question(tweet),
         )
         yield _("Answer without logging in:\n%(url)s") % {"url": url}
         yield _("Do not forward this e-mail, because its link answers in your name.")
-    elif poll and poll.is_open:
+    elif poll and not poll.is_open:
+        yield _("The poll has ended.")
+    elif answers.is_confirmation(poll):
+        yield _("To confirm, open the post and log in.")
+    elif poll:
         yield _("To answer, open the post and log in.")
 
 

@@ -45,7 +45,11 @@ def _list_posts(user_id: int, groups: Groups) -> list[Tweet]:
     """Leaves out a post with a muted word even if pages only fold it, which a mail cannot do."""
     now = timezone.now()
     since = max(SiteProfile.objects.get().digest_since or now, now - DIGEST_PERIOD)
-    ids = list_for_digest([group.id for group in groups.values()], after_id=first_id_at(since))
+    # Closed groups are listed apart, so that their posts do not displace those that can be quoted.
+    closed_ids = {group.id for group in groups.values() if group.is_closed}
+    open_ids, after_id = {group.id for group in groups.values()} - closed_ids, first_id_at(since)
+    ids = list_for_digest(open_ids, with_public=True, after_id=after_id)
+    ids += list_for_digest(closed_ids, with_public=False, after_id=after_id)
     shown = [
         tweet
         for tweet in load(ids, viewer_id=user_id)

@@ -6,6 +6,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from accounts.mail import digest
 from accounts.models import QueuedMail, ResetRequest
 
 LATE_MINUTES = 15
@@ -20,7 +21,7 @@ def count_late() -> int:
     since = timezone.now() - timedelta(minutes=LATE_MINUTES)
     mails = (
         QueuedMail.objects.filter(created_at__lt=since)
-        .exclude(kind="digest")
+        .exclude(kind=digest.KIND)
         .order_by("created_at")
     )
     requests = ResetRequest.objects.filter(asked_at__lt=since)

@@ -8,12 +8,13 @@ from rest_framework import serializers
 
 from accounts import selectors
 from accounts.examples import user_with_relation
-from accounts.selectors.answers import RollCall, get_roll_call, select_named
+from accounts.selectors.answers import RollCall, find_next_step, get_roll_call, select_named
 from accounts.serializers.groups import TweetIdQuery
 from accounts.serializers.users import UsersAnswer
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, cut_page, format_cursor, read_cursor
 from common.ids import require_id
 from common.text.spreadsheets import format_lines
+from grpc_services.domain.answers import digest_question
 from hydration.people import serialize_people
 from hydration.shapes import Json
 from operations import responses
@@ -22,7 +23,10 @@ from operations.declaring import SignedIn, operation
 
 class UnansweredAnswer(UsersAnswer):
     total = serializers.IntegerField(help_text="also counts the people whom a block hides")
-    may_remind = serializers.BooleanField(help_text="the web interface offers you *Remind them*")
+    num_outdated = serializers.IntegerField(help_text="the answers from before the last edit")
+    next_step = serializers.CharField(
+        allow_null=True, help_text="what the web interface offers you: notify, wait or remind"
+    )
 
 
 @operation(
@@ -37,7 +41,8 @@ class UnansweredAnswer(UsersAnswer):
         "users": [user_with_relation()],
         "next": None,
         "total": 1,
-        "may_remind": False,
+        "num_outdated": 0,
+        "next_step": None,
     },
 )
 def list_unanswered(
@@ -52,12 +57,16 @@ def list_unanswered(
     call, after_id = _get_roll_call(caller, tweet_id), read_cursor(cursor) or 0
     named_users = select_named(caller.viewer_id, call.tweet.group_id).filter(id__gt=after_id)
     ids = sorted(set(call.missing_ids).intersection(named_users.values_list("id", flat=True)))
-    page = cut_page(ids[: limit + 1], limit, key=lambda id: id)
+    page, question = (
+        cut_page(ids[: limit + 1], limit, key=lambda id: id),
+        digest_question(call.tweet),
+    )
     return {
         "users": serialize_people(page.items, viewer_id=caller.viewer_id),
         "next": format_cursor(page.next),
         "total": len(call.missing_ids),
-        "may_remind": call.may_remind,
+        "num_outdated": sum(answer.is_outdated(question) for answer in call.answers),
+        "next_step": find_next_step(call),
     }
 
 
@@ -71,7 +80,7 @@ def get_answer_table(caller: SignedIn, tweet_id: str) -> Json:
         f"{_('Option %(number)s') % {'number': number}}: {text}"
         for number, text in enumerate(call.poll.options, 1)
     ]
-    details = [_("Time (UTC)"), _("By e-mail"), _("Before the last edit")]
+    details = [_("Time (UTC)"), _("By e-mail"), _("Before the last edit"), _("Member")]
     return {"csv": format_lines([[_("Name"), _("Username"), *options, *details], *rows]).decode()}
 
 
@@ -84,10 +93,11 @@ def _list_rows(call: RollCall, viewer_id: int) -> Iterator[list[str]]:
     users = select_named(viewer_id).values_list("id", "display_name", "username")
     names = {id: [name or username, username] for id, name, username in users}
     hidden, positions = [_("(hidden)"), ""], range(len(call.poll.options))
+    question, present_ids = digest_question(call.tweet), call.member_ids | {call.tweet.user_id}
     for answer in call.answers:
         time = f"{answer.voted_at.astimezone(UTC):%Y-%m-%d %H:%M}" if answer.voted_at else ""
         chosen = [str(int(position in answer.choices)) for position in positions]
-        marks = (answer.is_by_mail, answer.is_older_than(call.tweet.edited_at))
+        marks = (answer.is_by_mail, answer.is_outdated(question), answer.user_id in present_ids)
         yield [*names.get(answer.user_id, hidden), *chosen, time, *(str(int(m)) for m in marks)]
     for id in call.missing_ids:
-        yield names.get(id, hidden) + [""] * (len(positions) + 3)
+        yield names.get(id, hidden) + [""] * (len(positions) + 3) + ["1"]

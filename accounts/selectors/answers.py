@@ -1,19 +1,20 @@
 """Compares the voters of a named poll with the present members who are expected to answer it."""
 
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from django.conf import settings
 from django.db.models import QuerySet
+from django.utils import timezone
 
 from accounts import permissions
-from accounts.models import Membership, User
-from accounts.selectors.broadcasts import select_members
+from accounts.models import Broadcast, Membership, User
+from accounts.selectors.broadcasts import REMINDER_GAP, select_members
 from accounts.selectors.people import without_blocked
 from common.errors import no_such
+from common.limits.counts import MAX_REMINDERS
 from grpc_services.clients import participants, tweets
 from grpc_services.clients.participants import Answer
 from grpc_services.clients.polls import Poll
-from grpc_services.domain.answers import is_open_and_named
 
 
 class RollCall(NamedTuple):
@@ -23,7 +24,8 @@ class RollCall(NamedTuple):
     poll: Poll
     answers: list[Answer]
     missing_ids: list[int]  # in ascending order
-    may_remind: bool
+    member_ids: set[int]  # those who are expected to answer
+    may_notify: bool  # the viewer has the right to mail this post
 
 
 def get_roll_call(viewer: User, tweet_id: int) -> RollCall:
@@ -31,20 +33,31 @@ def get_roll_call(viewer: User, tweet_id: int) -> RollCall:
     if not (tweet and tweet.poll and tweet.poll.shows_voters and _has_known_readers(tweet)):
         raise no_such("list of voters")
     is_author, group_id = tweet.user_id == viewer.id, tweet.group_id
-    leaders = Membership.objects.filter(group=group_id or 0, is_leader=True)
-    may_notify = leaders.filter(user=viewer).exists() if group_id else viewer.is_moderator
+    is_leader = Membership.objects.filter(group=group_id or 0, user=viewer, is_leader=True).exists()
+    is_moderator = viewer.is_moderator
     permissions.list_unanswered.check(
         is_in_group=bool(group_id),
-        is_leader=may_notify,
+        is_leader=is_leader,
         is_author=is_author,
-        is_moderator=may_notify,
+        is_moderator=is_moderator,
     )
     answers = participants.list_answers(tweet.id)
-    expected_ids = set(select_members(tweet.user_id, group_id).values_list("id", flat=True))
-    missing_ids = sorted(expected_ids.difference(answer.user_id for answer in answers))
-    is_due = is_open_and_named(tweet.poll) and tweet.parent_id is None and bool(missing_ids)
-    may_remind = settings.MEMBERS_ONLY and may_notify and is_author and is_due
-    return RollCall(tweet, tweet.poll, answers, missing_ids, may_remind)
+    member_ids = set(select_members(tweet.user_id, group_id).values_list("id", flat=True))
+    missing_ids = sorted(member_ids.difference(answer.user_id for answer in answers))
+    may_notify = settings.MEMBERS_ONLY and is_author and (is_leader if group_id else is_moderator)
+    return RollCall(tweet, tweet.poll, answers, missing_ids, member_ids, may_notify)
+
+
+def find_next_step(call: RollCall) -> Literal["notify", "wait", "remind"] | None:
+    """Returns what the viewer can do about the missing answers."""
+    if not (call.may_notify and call.missing_ids and call.poll.is_open) or call.tweet.parent_id:
+        return None
+    times = Broadcast.objects.filter(tweet_id=call.tweet.id).values_list("created_at", flat=True)
+    if not times:
+        return "notify"
+    if len(times) > MAX_REMINDERS:
+        return None
+    return "wait" if max(times) > timezone.now() - REMINDER_GAP else "remind"
 
 
 def select_named(viewer_id: int, group_id: int | None = None) -> QuerySet[User]:

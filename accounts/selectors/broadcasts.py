@@ -11,6 +11,7 @@ from accounts.models import EmailState, Identity, Membership, Mute, Preferences,
 from accounts.selectors.people import without_blocked
 
 DIGEST_PERIOD = timedelta(days=7)
+REMINDER_GAP = timedelta(hours=24)  # after the post's last notification
 
 
 def select_members(author_id: int, group_id: int | None = None) -> QuerySet[User]:

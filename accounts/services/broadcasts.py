@@ -14,7 +14,7 @@ from accounts import permissions
 from accounts.mail.broadcast import FIRST, KINDS, REMINDER
 from accounts.mail.pacing import get_gap
 from accounts.models import Broadcast, Preferences, QueuedMail, User
-from accounts.selectors.broadcasts import select_mailed, select_notified
+from accounts.selectors.broadcasts import REMINDER_GAP, select_mailed, select_notified
 from accounts.selectors.groups import get_access
 from accounts.services.moderation_log import publish_log_entry
 from common.database.transactions import atomic, lock
@@ -46,6 +46,8 @@ def get_tweet_to_broadcast(user: User, tweet_id: int, *, is_reminder: bool) -> t
     if tweet.imported:
         raise Invalid(_("this post was imported"))
     _require_room(tweet, is_reminder=is_reminder)
+    if is_reminder:
+        _require_somebody_missing(tweet)
     return tweet
 
 
@@ -63,6 +65,8 @@ def get_group_post_to_broadcast(user_id: int, tweet_id: int, *, is_reminder: boo
     if tweet.parent_id is not None:
         raise Invalid(_("this post is a reply"))
     _require_room(tweet, is_reminder=is_reminder)
+    if is_reminder:
+        _require_somebody_missing(tweet)
     return tweet
 
 
@@ -75,6 +79,11 @@ def count_reach(tweet: tweets.Tweet, *, is_reminder: bool) -> dict[str, int]:
         )
         for name, select in (("num_notified", select_notified), ("num_mailed", select_mailed))
     }
+
+
+def _require_somebody_missing(tweet: tweets.Tweet) -> None:
+    if not count_reach(tweet, is_reminder=True)["num_notified"]:
+        raise Conflict(_("everybody whom a reminder would reach has answered"))
 
 
 def start_broadcast(user: User, tweet_id: int, *, is_reminder: bool = False) -> None:
@@ -107,9 +116,11 @@ def _require_room(tweet: tweets.Tweet, *, is_reminder: bool) -> None:
             raise Conflict(_("everybody has already been notified of this post"))
     elif not is_open_and_named(tweet.poll):
         raise Conflict(_("this post has no open poll that shows who voted"))
+    elif not earlier.exists():
+        raise Conflict(_("nobody has been notified of this post yet"))
     elif earlier.filter(is_reminder=True).count() >= MAX_REMINDERS:
         raise Conflict(_("a poll gets %(limit)s reminders at most") % {"limit": MAX_REMINDERS})
-    elif recent.filter(tweet_id=tweet.id).exists():
+    elif earlier.filter(created_at__gt=timezone.now() - REMINDER_GAP).exists():
         raise Conflict(_("the last notification of this post was less than 24 hours ago"))
     if recent.filter(group_id=tweet.group_id).count() >= MAX_BROADCASTS_PER_DAY:
         if tweet.group_id:

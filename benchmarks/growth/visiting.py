@@ -146,6 +146,7 @@ class _Placeholders(dict[str, Any]):
                 tweet_id=int(self["call"]),
                 epoch=user.session_epoch,
                 email=user.email,
+                question="",
             )
             return url.partition("link=")[2]
         user = User.objects.get(username="joiner")

@@ -4,7 +4,6 @@ from typing import NamedTuple
 
 from django.conf import settings
 from django.core import signing
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from common.errors import Invalid
@@ -18,15 +17,14 @@ class AnswerLink(NamedTuple):
     tweet_id: int
     epoch: int  # of the member's sessions, so that logging out everywhere ends the link
     email_fingerprint: str
-    made_at: float  # a Unix time
+    question: str  # a digest of the post as the mail has it
 
     def is_for(self, email: str) -> bool:
         return self.email_fingerprint == fingerprint_of(email, salt=_SALT)
 
 
-def make_answer_url(*, user_id: int, tweet_id: int, epoch: int, email: str) -> str:
-    now = round(timezone.now().timestamp(), 3)
-    link = AnswerLink(user_id, tweet_id, epoch, fingerprint_of(email, salt=_SALT), now)
+def make_answer_url(*, user_id: int, tweet_id: int, epoch: int, email: str, question: str) -> str:
+    link = AnswerLink(user_id, tweet_id, epoch, fingerprint_of(email, salt=_SALT), question)
     return f"{settings.SITE_URL}/answer?link={signing.Signer(salt=_SALT).sign_object(link)}"
 
 

@@ -79,5 +79,5 @@ def find_likes(likes: Collection[Reaction]) -> dict[Reaction, int | None]:
 
 
 @rpc(tweets.SERVICE, idempotent=True)
-def list_for_digest(group_ids: Collection[int], *, after_id: int) -> list[int]:
-    """Returns the newest 200 first posts that are public or in these groups, without imports."""
+def list_for_digest(group_ids: Collection[int], *, with_public: bool, after_id: int) -> list[int]:
+    """Returns the newest 200 first posts of these groups, or also public ones, without imports."""

@@ -256,7 +256,7 @@ def _read_new_poll(params: Params, tweet: Tweet) -> Json | None:
         option["text"] for option in poll["options"]
     ]
     if not has_same_options or new_poll.get("multiple", False) != poll["multiple"]:
-        return new_poll
+        return new_poll | ({"shows_voters": True} if poll["shows_voters"] else {})
     if poll["hide_totals"] or not new_poll.get("hide_totals"):
         return None
     if poll["num_voters"]:

@@ -8,7 +8,9 @@ from common.http.filtered_pages import Bounds, fill_page
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, serialize_cursors
 from common.ids import require_id
 from common.times import format_time
+from grpc_services.clients import groups
 from grpc_services.clients.participants import Answer
+from grpc_services.domain.answers import digest_question
 from hydration.people import serialize_people
 from hydration.shapes import Json
 from hydration.shapes.users import USER_EXAMPLE
@@ -36,6 +38,7 @@ _VOTER_EXAMPLE = {
     "voted_at": "2026-11-23T09:10:00.000Z",
     "is_by_mail": False,
     "is_outdated": False,
+    "is_outsider": False,
 }
 
 
@@ -114,6 +117,9 @@ def list_voters(
     if not (tweet.poll and tweet.poll.shows_voters):
         raise no_such("list of voters")
 
+    question, group_id = digest_question(tweet), tweet.group_id
+    member_ids = set(groups.get_member_ids([group_id]).get(group_id, ()) if group_id else ())
+
     def serialize(voters: Sequence[Answer]) -> list[Json | None]:
         users = serialize_people([voter.user_id for voter in voters], viewer_id=viewer_id)
         by_id = {int(user["id"]): user for user in users}
@@ -127,7 +133,8 @@ def list_voters(
             "choices": list(voter.choices),
             "voted_at": voter.voted_at and format_time(voter.voted_at),
             "is_by_mail": voter.is_by_mail,
-            "is_outdated": voter.is_older_than(tweet.edited_at),
+            "is_outdated": voter.is_outdated(question),
+            "is_outsider": bool(tweet.group_id) and voter.user_id not in member_ids,
         }
 
     find = partial(polls.list_voters, tweet.id, round=tweet.poll.round)

@@ -59,9 +59,9 @@ def list_post_ids(group_ids: Collection[int], *, before_id: int | None, limit: i
     return [id for (id,) in execute("tweets", *select_newest(querysets, "id", limit))]
 
 
-def list_for_digest(group_ids: Collection[int], *, after_id: int) -> list[int]:
+def list_for_digest(group_ids: Collection[int], *, with_public: bool, after_id: int) -> list[int]:
     posts = Tweet.objects.filter(
-        Q(visibility=PUBLIC) | Q(group_id__in=group_ids),
+        Q(group_id__in=group_ids) | (Q(visibility=PUBLIC) if with_public else Q()),
         id__gt=after_id,
         imported=False,
         url="",

@@ -312,7 +312,8 @@ class VoterSerializer(UserSerializer):
     )
     voted_at = serializers.DateTimeField(allow_null=True, help_text="null for an old vote")
     is_by_mail = serializers.BooleanField(help_text="it came through the link in an e-mail")
-    is_outdated = serializers.BooleanField(help_text="it is older than the tweet's last edit")
+    is_outdated = serializers.BooleanField(help_text="an edit has changed the question since")
+    is_outsider = serializers.BooleanField(help_text="the voter is not in the tweet's group")
 
 
 class VotersAnswer(serializers.Serializer[Any]):

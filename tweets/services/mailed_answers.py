@@ -8,7 +8,7 @@ from common.site.members_only import require_members_only
 from common.tokens.answer_links import AnswerLink, refused_link_error
 from grpc_services.clients import mails
 from grpc_services.clients.tweets import Tweet
-from grpc_services.domain.answers import is_confirmation, takes_answers_by_mail
+from grpc_services.domain.answers import digest_question, is_confirmation, takes_answers_by_mail
 from tweets import selectors
 from tweets.services.polls import vote
 
@@ -26,7 +26,7 @@ def open_poll(link: AnswerLink) -> MailedPoll:
         tweet = selectors.get_visible_tweet(link.tweet_id, viewer_id=link.user_id)
     except NotFound:
         raise refused_link_error() from None
-    is_edited = bool(tweet.edited_at and tweet.edited_at.timestamp() > link.made_at)
+    is_edited = link.question != digest_question(tweet)
     # Otherwise the member would confirm a text that their mail does not have.
     is_current = not (is_edited and is_confirmation(tweet.poll))
     if is_current and takes_answers_by_mail(tweet) and (name := mails.find_link_owner(link)):
@@ -37,6 +37,10 @@ def open_poll(link: AnswerLink) -> MailedPoll:
 def answer(link: AnswerLink, choices: Collection[int], *, round: int) -> MailedPoll:
     mailed = open_poll(link)
     tweet = vote(
-        tweet_id=link.tweet_id, user_id=link.user_id, choices=choices, round=round, is_by_mail=True
+        tweet_id=link.tweet_id,
+        user_id=link.user_id,
+        choices=choices,
+        round=round,
+        mailed_question=link.question,
     )
     return mailed._replace(tweet=tweet)

@@ -16,6 +16,7 @@ from common.observability.metrics import POLL_END_LAG
 from grpc_services.clients import polls
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import Tweet as TweetRecord
+from grpc_services.domain.answers import digest_question
 from hydration.invalidate import Change, drop_after_commit
 from messaging import periodic
 from messaging.events import PollEnded, PollVoted
@@ -43,7 +44,7 @@ def vote(
     choices: Collection[int],
     round: int | None = None,
     expects_secrecy: bool = False,
-    is_by_mail: bool = False,
+    mailed_question: str = "",
 ) -> TweetRecord:
     """Votes and returns the tweet's new state. A repost's id refers to the original tweet.
 
@@ -51,7 +52,8 @@ def vote(
     fails otherwise. `round` is the round whose options the voter has read. `expects_secrecy` means
     that the voter saw no warning about names.
 
-    In a poll that shows its voters, repeating a vote after an edit renews its time.
+    In a poll that shows its voters, repeating a vote after an edit renews it. `mailed_question`
+    marks an answer from a mail, and is the digest of the post as that mail had it.
     """
     tweet = selectors.get_visible_tweet(tweet_id, viewer_id=user_id)
     if tweet.poll is None:
@@ -61,6 +63,8 @@ def vote(
     consent.check_reaction(user_id, tweet)
     options = tuple(sorted(set(choices)))
     digits = "".join(map(str, options))
+    current_question = digest_question(tweet)
+    question = mailed_question or current_question
 
     with atomic("tweets"):
         poll = _lock_poll(tweet.id)
@@ -75,11 +79,12 @@ def vote(
         elif old_digits != digits:
             raise Conflict(_("you have already voted in this poll"))
         row = row or Vote(tweet_id=tweet.id, user_id=user_id)
-        is_outdated = tweet.edited_at and not (row.voted_at and row.voted_at >= tweet.edited_at)
-        if old_digits != digits or (poll.shows_voters and is_outdated):
+        is_renewal = poll.shows_voters and question == current_question and row.question != question
+        if old_digits != digits or is_renewal:
             row.choices, row.round = digits, poll.round
             if poll.shows_voters:
-                row.voted_at, row.is_by_mail = timezone.now(), is_by_mail
+                row.voted_at, row.is_by_mail = timezone.now(), bool(mailed_question)
+                row.question = question
             row.save()
         if old_digits != digits:
             if old_digits:

@@ -293,7 +293,11 @@ class Groups(RuleBasedStateMachine):
         """Gives everybody a link, as if they had been members when it was mailed."""
         for (name, user), post in product(self.users.items(), posts):
             url = make_answer_url(
-                user_id=user.id, tweet_id=int(post.id), epoch=user.session_epoch, email=user.email
+                user_id=user.id,
+                tweet_id=int(post.id),
+                epoch=user.session_epoch,
+                email=user.email,
+                question="",
             )
             self._check(name, "a mailed link", Browser().get(url[url.index("/answer") :]).text)
 

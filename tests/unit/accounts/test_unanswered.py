@@ -70,6 +70,7 @@ def test_a_block_hides_the_name_but_not_the_number(call, leader, member, alice, 
 
     assert list_missing(leader, call) == ([], 1)
     assert read_table(visit(alice), call)[1][:2] == ["(hidden)", ""]
+    assert "A block hides" in visit(alice).get(f"/@alice/{call}/voters?missing").text
 
 
 def test_only_the_organizers_get_the_list(call, juniors, leader, member, carol, settings):  # noqa: F811
@@ -127,10 +128,13 @@ def test_the_csv_has_a_row_for_everybody_and_names_stay_text(
     titles, missing, voter = read_table(visit(alice), id)
 
     assert titles[:5] == ["Name", "Username", "Option 1: 10/3", "Option 2: =A1", "Time (UTC)"]
-    assert missing == ["a;'=1+1", "eve", "", "", "", "", ""]
+    assert missing == ["a;'=1+1", "eve", "", "", "", "", "", "1"]
     time = f"{Vote.objects.get().voted_at:%Y-%m-%d %H:%M}"
-    assert voter[1:] == ["bob", "0", "1", time, "0", "0"]
+    assert voter[1:] == ["bob", "0", "1", time, "0", "0", "1"]
     assert visit(bob).get(f"/@alice/{id}/voters.csv").status_code == 403
+    groups.remove(juniors, member)
+    assert read_table(visit(alice), id)[2][-1] == "0"
+    assert "Not in the group" in visit(alice).get(f"/@alice/{id}/voters").text
 
 
 def test_only_a_named_poll_may_have_one_option(leader):  # noqa: F811
@@ -159,13 +163,18 @@ def test_an_app_confirms_and_an_edit_marks_that_until_it_is_repeated(
 
     def is_marked():
         [_, row] = read_table(browser, id)
-        assert ("Before the last edit" in browser.get(page).text) == (row[-1] == "1")
-        return row[-1] == "1"
+        assert ("Before the last edit" in browser.get(page).text) == (row[-2] == "1")
+        return row[-2] == "1"
 
     assert app.post(f"polls/{poll_id}/votes", choices=[0])["voters_count"] == 1
     assert not is_marked()
+    leader.edit(id, "The rules", poll=CONFIRMATION | {"expires_in": 999_999})
+    assert not is_marked()
+    app_of(alice).put(f"statuses/{status_id(id)}", poll={"options": ["I agree"], "expires_in": 999})
+    vote(Person(bob), id, 0)
     leader.edit(id, "The new rules")
     assert is_marked()
+    assert "1 answer is from before" in " ".join(browser.get(f"{page}?missing").text.split())
     vote(Person(bob), id, 0)
     assert not is_marked()
     assert "1 confirmation<" in browser.get(f"/@alice/{id}").text

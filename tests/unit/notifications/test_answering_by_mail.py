@@ -77,6 +77,7 @@ def test_a_warning_hides_every_word(announce, fields, warning):
 
     assert message.subject == f"Juniors: Content warning: {warning}"
     assert not re.search("Who comes|I come|/answer", message.body)
+    assert "asks for your answer by" in message.body
 
 
 def test_only_a_named_poll_without_documents_to_confirm_has_a_link(announce, alice):
@@ -146,6 +147,18 @@ def test_after_an_edit_nobody_answers_what_they_have_not_read(announce, leader):
     leader.edit(announce.id, "Other rules")
     assert Client().post(link, {"choice": "0", "round": "0"}).status_code == 422
     assert not Vote.objects.exists()
+    leader.edit(announce.id, "Other rules", poll={"options": ["I have read this", "No"]})
+    Client().post(link, {"choice": "0", "round": "0"})
+    assert leader.client.get(f"/tweet/{announce.id}/voters").json()["users"][0]["is_outdated"]
+
+
+def test_a_waiting_reminder_is_dropped_when_its_poll_ends(announce, leader):  # noqa: F811
+    announce()
+    pass_a_day()
+    broadcasts.start_group_broadcast(leader.id, announce.id, is_reminder=True)
+    let_expire(announce.id)
+
+    assert deliver_all() == []
 
 
 def test_somebody_who_is_logged_in_is_led_to_the_post(announce, carol):
@@ -174,9 +187,10 @@ def test_a_reminder_reaches_each_missing_member_once(
     assert len(push_service.titles(device)) == 1
     vote(member, announce.id, 0)
     url = f"/t/{announce.id}/notify?remind"
-    assert url in browser.get(f"/@alice/{announce.id}/voters?missing").text
+    assert "You can remind them 24" in browser.get(f"/@alice/{announce.id}/voters?missing").text
     assert "less than 24 hours ago" in browser.get(url).text
     pass_a_day()
+    assert url in browser.get(f"/@alice/{announce.id}/voters?missing").text
     assert "2 members get a notification" in " ".join(browser.get(url).text.split())
     browser.post(url)
 
@@ -217,8 +231,14 @@ def test_a_repeated_event_reminds_once(announce, leader, bob, drain):  # noqa: F
 def test_a_moderator_reminds_three_times_and_queues_no_second_mail(admin, founder, alice, drain):  # noqa: F811
     id = Person(founder).post("Our policy", poll=CONFIRMATION | {"expires_in": 30 * 86_400})
     browser = log_in(founder)
-    assert f"/moderate?notify={id}&amp;remind" in browser.get(f"/@founder/{id}/voters?missing").text
-    url = browser.get(f"/moderate?notify={id}&remind")["Location"]
+    page, url = f"/@founder/{id}/voters?missing", f"/admin/notify/{id}/?remind"
+    assert f'href="/moderate?notify={id}">Notify everybody' in browser.get(page).text
+    assert "nobody has been notified" in admin.post(url).text
+    broadcasts.start_broadcast(founder, id)
+    broadcasts.send_broadcasts()
+    pass_a_day()
+    assert f"/moderate?notify={id}&amp;remind" in browser.get(page).text
+    assert browser.get(f"/moderate?notify={id}&remind")["Location"] == url
 
     for _ in range(3):
         assert admin.post(url).status_code == 302
@@ -230,5 +250,5 @@ def test_a_moderator_reminds_three_times_and_queues_no_second_mail(admin, founde
     drain()
     assert LogEntry.objects.filter(step="remind").count() == 3
     let_expire(id)
-    assert deliver_all() == []
+    assert ["The poll has ended." in message.body for message in deliver_all()] == [True]
     assert "no open poll" in admin.post(url).text

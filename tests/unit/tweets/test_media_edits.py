@@ -84,7 +84,7 @@ def test_a_refused_edit_changes_nothing(author: Person, bob: User) -> None:
         "no such upload": [upload(Person(bob))],
         "another tweet has this upload": [upload(author), in_a_history],
         "twice": [own, own],
-        "or one video": [own, video],
+        "a video, GIF or sound": [own, video],
     }
 
     for problem, media_ids in refused.items():

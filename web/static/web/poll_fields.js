@@ -23,7 +23,8 @@ export function fillPoll(container, values) {
 document.addEventListener("click", ({ target }) => {
   const { form, dataset } = target;
   if (!dataset?.fillPoll) return;
-  fillPoll(form, JSON.parse(dataset.fillPoll));
+  const values = JSON.parse(dataset.fillPoll);
+  fillPoll(form, values.poll_1 && fieldsOf(form).map(({ name }) => values[name]));
   form.querySelector(".polling > summary").focus();
   form.dispatchEvent(new Event("input", { bubbles: true }));
 });

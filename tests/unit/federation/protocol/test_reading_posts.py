@@ -51,7 +51,8 @@ def test_a_post_becomes_text(properties, text):
     [
         ({"content": f'<img src="{FILE}" alt="a cat">'}, [(FILE, "a cat", True)]),
         ({"attachment": {"url": [{"href": FILE, "mediaType": "image/png"}]}}, [(FILE, "", True)]),
-        ({"attachment": [{"url": FILE, "mediaType": "audio/mpeg"}] * 2}, [(FILE, "", False)]),
+        ({"attachment": [{"url": FILE, "mediaType": "audio/mpeg"}] * 2}, [(FILE, "", True)]),
+        ({"attachment": [{"url": FILE, "mediaType": "application/pdf"}]}, [(FILE, "", False)]),
         ({"attachment": [{"url": FILE, "mediaType": "video/mp4"}] * 2}, [(FILE, "", True)]),
         ({"content": f'<video><source src="{FILE}"></video>'}, [(FILE, "", False)]),
         ({"attachment": [None, 1, {"url": "javascript:x()"}]}, []),
