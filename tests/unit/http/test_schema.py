@@ -62,7 +62,7 @@ def operations(schema: dict[str, Any]) -> Iterator[tuple[str, dict[str, Any]]]:
 def bodies(answers: dict[str, Any]) -> Iterator[tuple[str, dict[str, Any]]]:
     """The JSON bodies of the responses by status."""
     for status, answer in answers.items():
-        if "content" in answer and "application/zip" not in answer["content"]:
+        if answer.get("content", {}).keys() - {"application/zip", "*/*"}:
             yield status, answer["content"]["application/json"]
 
 

@@ -1,12 +1,12 @@
 // Draws and labels the rows of attachments, opens their descriptions, and reorders them.
-import { kindOf, rowsOf, uploadOf } from "./attachments.js";
 import { gettext } from "./i18n.js";
+import { uploadOf } from "./uploads.js";
 
 // Returns the labels of the thumbnail, the description, the progress bar and the button that removes it.
 function labelsOf(row, values) {
   const name = row.querySelector(".file-name").textContent;
   if (name) return [name, name, gettext("Upload of %(name)s", { name }), gettext("Remove %(name)s", { name })];
-  if (kindOf(uploadOf(row)) !== "image") {
+  if (uploadOf(row).kind !== "image") {
     return [gettext("Describe the video"), gettext("Description of the video"), gettext("Upload of the video"), gettext("Remove the video")];
   }
   return [
@@ -20,8 +20,8 @@ export function showLocalPreview(row) {
   if (file?.type.startsWith("image/")) import("./local_previews.js").then(({ drawPreview }) => drawPreview(row.querySelector("canvas"), file), () => {});
 }
 
-export function labelRows(form) {
-  const rows = rowsOf(form);
+export function labelRows(list) {
+  const rows = [...list.children];
   rows.forEach((row, index) => {
     const values = { number: index + 1, total: rows.length };
     const [open, , up, down, , remove] = row.querySelectorAll("button");
@@ -44,15 +44,15 @@ export function labelRows(form) {
 
 // The neighbour moves, so the pressed button keeps the focus.
 export function runAction(form, row, action) {
-  const [before, after] = [row.previousElementSibling, row.nextElementSibling];
+  const [list, before, after] = [row.parentElement, row.previousElementSibling, row.nextElementSibling];
   if (action === "open" || action === "close") {
     const opens = !row.matches(".open");
-    for (const other of rowsOf(form)) other.classList.toggle("open", opens && other === row);
+    for (const other of list.children) other.classList.toggle("open", opens && other === row);
     row.querySelector(opens ? "textarea" : ".thumb").focus();
-    return labelRows(form);
+    return labelRows(list);
   }
   if (action === "up" && before) row.after(before);
   if (action === "down" && after) row.before(after);
-  labelRows(form);
+  labelRows(list);
   form.dispatchEvent(new Event("input"));
 }

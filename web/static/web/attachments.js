@@ -2,7 +2,7 @@
 import { readOwnAutosave, writeAutosave } from "./autosave.js";
 import { gettext, pgettext } from "./i18n.js";
 import { toast } from "./toast.js";
-import { showProgress, findSizeProblem, Upload } from "./uploads.js";
+import { showProgress, findSizeProblem, Upload, uploadOf, uploads } from "./uploads.js";
 
 const renderButton = (action, text, style = "quiet") => `<button type="button" class="button ${style}" data-do="${action}">${text}</button>`;
 const ROW_HTML = `<p class="file-name" dir="auto"></p><button type="button" class="thumb" data-do="open"><canvas aria-hidden="true"></canvas><img alt="" hidden>
@@ -12,14 +12,9 @@ const ROW_HTML = `<p class="file-name" dir="auto"></p><button type="button" clas
   <div class="handles"><b></b>${renderButton("up", pgettext("move", "Earlier"))}${renderButton("down", pgettext("move", "Later"))}${renderButton("close", gettext("Done"), "")}</div>
   <button type="button" class="plain" data-do="remove"><i class="i close"></i></button>`;
 
-// Autosaves store the keys, so an upload continues when the dialog closes and reappears when it opens.
-const uploads = new Map();
-
 const listOf = (form) => form.querySelector(".attachments");
-export const rowsOf = (form) => [...(listOf(form)?.children ?? [])];
-export const uploadOf = (row) => uploads.get(row.dataset.key);
+const rowsOf = (form) => [...(listOf(form)?.children ?? [])];
 export const uploadsOf = (form) => rowsOf(form).map(uploadOf);
-export const kindOf = ({ media, guessedKind = "image" }) => media?.kind ?? guessedKind;
 
 let controls; // once loaded, it runs at once, because only a tap itself may open the keyboard
 const withControls = (use) => (controls ? use(controls) : import("./attachment_controls.js").then((module) => use((controls = module)), () => {}));
@@ -52,7 +47,7 @@ function addFiles(form, files) {
   for (const file of files) {
     const isIn = (extensions) => extensions.split(",").includes(file.name.toLowerCase().match(/\.\w+$/)?.[0]);
     const guessedKind = isIn(limits.sounds) ? "audio" : file.type.match(/^(image|video)\//)?.[1] ?? "file";
-    const kinds = [...uploadsOf(form).map(kindOf), guessedKind];
+    const kinds = [...uploadsOf(form).map(({ kind }) => kind), guessedKind];
     const others = kinds.filter((kind) => kind !== "file");
     if (kinds.length > limits.most || (others.length > 1 && others.some((kind) => kind !== "image"))) {
       toast(gettext("You can attach up to %(limit)s files: documents, and either pictures or one video, GIF or sound.", { limit: limits.most }), { role: "alert" });
@@ -90,7 +85,7 @@ function addRow(form, key, alt) {
   function update() {
     if (upload.state === "removed") row.remove();
     else updateRow(row, upload);
-    withControls(({ labelRows }) => labelRows(form));
+    withControls(({ labelRows }) => labelRows(listOf(form)));
     form.dispatchEvent(new Event("uploads"));
   }
   upload.addEventListener("change", update);
@@ -102,7 +97,7 @@ function updateRow(row, upload) {
   const { state, media, canRetry, name = "" } = upload;
   showProgress(row, upload);
   row.dataset.state = state;
-  row.firstChild.textContent = /file|audio/.test(kindOf(upload)) ? media?.name || name || gettext("Sound") : "";
+  row.firstChild.textContent = /file|audio/.test(upload.kind) ? media?.name || name || gettext("Sound") : "";
   row.querySelector("[name=media_id]").value = media?.id ?? "";
   row.querySelector("[data-do=retry]").hidden = !canRetry;
   if (state === "ready") Object.assign(row.querySelector("img"), { src: media.preview_url, hidden: false });

@@ -16,12 +16,20 @@ const REASONS_BY_STATUS = {
 const sleep = (seconds) => new Promise((resolve) => setTimeout(resolve, seconds * 1000));
 let queue = Promise.resolve(); // one file at a time, so the first is ready early
 
+// Autosaves store the keys, so an upload continues when the dialog closes and reappears when it opens.
+export const uploads = new Map();
+export const uploadOf = (row) => uploads.get(row.dataset.key);
+
 // Fires "change". `state` is working, ready, failed or removed, and `note` describes the state.
 export class Upload extends EventTarget {
   state = "working";
   note = gettext("Waiting…");
   key = String(Math.random()).slice(2); // the idempotency key
   #xhr;
+
+  get kind() {
+    return this.media?.kind ?? this.guessedKind ?? "image";
+  }
 
   get isRefused() {
     return this.state === "failed" && !this.canRetry;
