@@ -14,10 +14,10 @@ from accounts.models import MemberGroup, QueuedMail, User
 from accounts.selectors.broadcasts import select_mailed
 from common.text.cutting import cut
 from common.text.invisible import to_line
-from common.tokens.answer_links import make_answer_url
 from common.tokens.unsubscribe_links import BROADCASTS, make_unsubscribe_url
+from common.tokens.vote_links import make_vote_url
 from grpc_services.clients import tweets
-from grpc_services.domain import answers
+from grpc_services.domain import named_polls
 
 KINDS = FIRST, REMINDER = "broadcast", "reminder"
 _SUBJECT_LENGTH = 60  # of the post's words
@@ -34,7 +34,7 @@ def prepare(mail: QueuedMail) -> Callable[[], Outcome] | None:
     if not (tweet and author):
         return None
     is_reminder = mail.kind == REMINDER
-    if is_reminder and (tweet.choices or not answers.is_open_and_named(tweet.poll)):
+    if is_reminder and (tweet.choices or not named_polls.is_open_and_named(tweet.poll)):
         return None
     user = select_mailed(author.id, tweet.group_id).filter(id=mail.user_id or 0).first()
     if user is None:
@@ -44,9 +44,9 @@ def prepare(mail: QueuedMail) -> Callable[[], Outcome] | None:
 
 def format_text(tweet: tweets.Tweet) -> str:
     """Returns all that a mail quotes of the post."""
-    if answers.is_behind_warning(tweet):
+    if named_polls.is_behind_warning(tweet):
         return format_warning(tweet.content_warning)
-    has_choice = tweet.poll and not answers.is_confirmation(tweet.poll)
+    has_choice = tweet.poll and not named_polls.is_confirmation(tweet.poll)
     options = _format_list(_("Options:"), tweet.poll.options) if tweet.poll and has_choice else ""
     parts = (tweet.content, options, _format_list(_("Files:"), _list_names(tweet)))
     return "\n\n".join(filter(None, parts)) or _("The post has no text.")
@@ -81,7 +81,7 @@ def _list_paragraphs(tweet: tweets.Tweet, *, author: User, user: User) -> Iterat
     """The first paragraph says who wants what by when."""
     name, poll = to_line(author.display_name) or f"@{author.username}", tweet.poll
     if poll and poll.is_open:
-        if answers.is_confirmation(poll):
+        if named_polls.is_confirmation(poll):
             request = _("%(name)s asks you to confirm this post by %(time)s.")
         else:
             request = _("%(name)s asks for your answer by %(time)s.")
@@ -92,26 +92,26 @@ def _list_paragraphs(tweet: tweets.Tweet, *, author: User, user: User) -> Iterat
     else:
         yield _("%(name)s (@%(author)s) wrote on %(time)s:") % values
     yield format_text(tweet)
-    if answers.takes_answers_by_mail(tweet):
-        url = make_answer_url(
+    if named_polls.takes_votes_by_mail(tweet):
+        url = make_vote_url(
             user_id=user.id,
             tweet_id=tweet.id,
             epoch=user.session_epoch,
             email=user.email,
-            question=answers.digest_question(tweet),
+            question=named_polls.digest_question(tweet),
         )
         yield _("Answer without logging in:\n%(url)s") % {"url": url}
         yield _("Do not forward this e-mail, because its link answers in your name.")
     elif poll and not poll.is_open:
         yield _("The poll has ended.")
-    elif answers.is_confirmation(poll):
+    elif named_polls.is_confirmation(poll):
         yield _("To confirm, open the post and log in.")
     elif poll:
         yield _("To answer, open the post and log in.")
 
 
 def _find_first_words(tweet: tweets.Tweet) -> str:
-    if answers.is_behind_warning(tweet):
+    if named_polls.is_behind_warning(tweet):
         return format_warning(tweet.content_warning)
     return tweet.content or ", ".join(_list_names(tweet)) or _("The post has no text.")
 

@@ -50,12 +50,12 @@ def _list_posts(user_id: int, groups: Groups) -> list[Tweet]:
     open_ids, after_id = {group.id for group in groups.values()} - closed_ids, first_id_at(since)
     ids = list_for_digest(open_ids, with_public=True, after_id=after_id)
     ids += list_for_digest(closed_ids, with_public=False, after_id=after_id)
-    shown = [
+    tweets = [
         tweet
         for tweet in load(ids, viewer_id=user_id)
         if tweet.is_visible and tweet.is_listed and tweet.left_out_until <= now.timestamp()
     ]
-    filtered = apply_filters(shown, "home", viewer_id=user_id)
+    filtered = apply_filters(tweets, "home", viewer_id=user_id)
     posts = (orjson.loads(tweet.json) for tweet in filtered)
     return [post for post in posts if "filtered" not in post and post["user_id"] != str(user_id)]
 

@@ -1,7 +1,6 @@
 """The API's operations on accounts and relations: see `operations.declaring`."""
 
 from accounts.operations.announcements import list_announcements, mark_announcement_read
-from accounts.operations.answers import get_answer_table, list_unanswered
 from accounts.operations.apps import (
     decide_app_request,
     issue_app_token,
@@ -136,6 +135,7 @@ from accounts.operations.relations import (
     write_note,
 )
 from accounts.operations.renaming import change_username, get_usernames
+from accounts.operations.roll_calls import get_vote_table, list_unanswered
 from accounts.operations.sessions import (
     change_password,
     confirm_session,

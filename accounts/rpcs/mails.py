@@ -3,7 +3,7 @@
 from accounts.models import User
 from accounts.selectors.broadcasts import select_with_mailbox
 from accounts.services import mailing
-from common.tokens.answer_links import AnswerLink
+from common.tokens.vote_links import VoteLink
 from grpc_services.clients import mails
 
 
@@ -20,7 +20,7 @@ def mail_appeal_result(*, user_id: int, is_granted: bool) -> None:
 
 
 @mails.find_link_owner.implement
-def find_link_owner(link: AnswerLink) -> str | None:
+def find_link_owner(link: VoteLink) -> str | None:
     user = select_with_mailbox().filter(id=link.user_id, session_epoch=link.epoch).first()
     return (user.display_name or user.username) if user and link.is_for(user.email) else None
 

@@ -22,8 +22,8 @@ from common.errors import Conflict, Invalid, no_such
 from common.limits.counts import MAX_BROADCASTS_PER_DAY, MAX_REMINDERS
 from common.site.members_only import require_members_only
 from grpc_services.clients import participants, tweets
-from grpc_services.domain.answers import is_open_and_named
 from grpc_services.domain.group_writers import check_may_write
+from grpc_services.domain.named_polls import is_open_and_named
 from messaging import outbox, periodic
 from messaging.events import BroadcastSliced
 
@@ -163,7 +163,7 @@ def send_broadcasts() -> None:
 
 
 def _find_voter_ids(tweet_id: int) -> set[int]:
-    return {answer.user_id for answer in participants.list_answers(tweet_id)}
+    return {vote.user_id for vote in participants.list_votes(tweet_id)}
 
 
 def _queue_mails(broadcast: Broadcast, user_ids: Sequence[int]) -> None:

@@ -32,7 +32,7 @@ from benchmarks.growth import cases, factors, remote, seeding, single_sign_on
 from benchmarks.growth.cases import Case
 from common.database.transactions import execute
 from common.jobs import collect_jobs
-from common.tokens.answer_links import make_answer_url
+from common.tokens.vote_links import make_vote_url
 from deploy.local import claims
 from federation.models import Lane
 from media.models import LinkPreview
@@ -139,9 +139,9 @@ class _Placeholders(dict[str, Any]):
             return execute("tweets", f"SELECT {_SQL_BY_NAME[name]}", [])[0][0]
         if name in _CODE_MAKERS:
             return _CODE_MAKERS[name]()
-        if name == "answer_link":
+        if name == "vote_link":
             user = User.objects.get(username="plain")
-            url = make_answer_url(
+            url = make_vote_url(
                 user_id=user.id,
                 tweet_id=int(self["call"]),
                 epoch=user.session_epoch,

@@ -1,6 +1,6 @@
 """Asks the accounts service to send mail, because only it knows the users' e-mail addresses."""
 
-from common.tokens.answer_links import AnswerLink
+from common.tokens.vote_links import VoteLink
 from grpc_services.clients import accounts
 from grpc_services.rpcs import rpc
 
@@ -26,5 +26,5 @@ def mail_unread(
 
 
 @rpc(accounts.SERVICE, idempotent=True)
-def find_link_owner(link: AnswerLink) -> str | None:
+def find_link_owner(link: VoteLink) -> str | None:
     """Returns the member's name, if the link still fits their address, sessions and account."""

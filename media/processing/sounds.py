@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from fractions import Fraction
 from itertools import chain, groupby
+from operator import attrgetter
 from pathlib import Path
 
 import av
@@ -70,7 +71,7 @@ def _decode(source: Path) -> Iterator[av.AudioFrame]:
 
 def _resample(frames: Iterable[av.AudioFrame]) -> Iterator[av.AudioFrame]:
     """The parts of a joined file may differ in their rate and their channels."""
-    for _, part in groupby(frames, lambda one: (one.sample_rate, one.layout.name, one.format.name)):
+    for _, part in groupby(frames, attrgetter("sample_rate", "layout.name", "format.name")):
         resampler = av.AudioResampler("fltp", "stereo", SAMPLE_RATE)
         for frame in chain(part, [None]):
             yield from resampler.resample(frame)

@@ -24,7 +24,7 @@ class Vote(models.Model):
     # Only a poll that shows its voters records these.
     voted_at = models.DateTimeField(null=True)
     is_by_mail = models.BooleanField(default=False, db_default=False)
-    # the post as the voter read it: see `grpc_services.domain.answers.digest_question`
+    # the post as the voter read it: see `grpc_services.domain.named_polls.digest_question`
     question = models.CharField(max_length=16, default="", db_default="")
 
     class Meta:

@@ -51,7 +51,7 @@ from tweets.operations.listings import (
     name_tags,
     search_tags,
 )
-from tweets.operations.mailed_answers import answer_mailed_poll, read_mailed_poll
+from tweets.operations.mailed_votes import read_mailed_poll, vote_in_mailed_poll
 from tweets.operations.marks import (
     bookmark,
     like,

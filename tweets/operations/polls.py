@@ -9,8 +9,8 @@ from common.http.pagination import DEFAULT_LIMIT, PageQuery, serialize_cursors
 from common.ids import require_id
 from common.times import format_time
 from grpc_services.clients import groups
-from grpc_services.clients.participants import Answer
-from grpc_services.domain.answers import digest_question
+from grpc_services.clients.participants import CastVote
+from grpc_services.domain.named_polls import digest_question
 from hydration.people import serialize_people
 from hydration.shapes import Json
 from hydration.shapes.users import USER_EXAMPLE
@@ -120,7 +120,7 @@ def list_voters(
     question, group_id = digest_question(tweet), tweet.group_id
     member_ids = set(groups.get_member_ids([group_id]).get(group_id, ()) if group_id else ())
 
-    def serialize(voters: Sequence[Answer]) -> list[Json | None]:
+    def serialize(voters: Sequence[CastVote]) -> list[Json | None]:
         users = serialize_people([voter.user_id for voter in voters], viewer_id=viewer_id)
         by_id = {int(user["id"]): user for user in users}
         return [
@@ -128,7 +128,7 @@ def list_voters(
             for voter in voters
         ]
 
-    def describe(voter: Answer) -> Json:
+    def describe(voter: CastVote) -> Json:
         return {
             "choices": list(voter.choices),
             "voted_at": voter.voted_at and format_time(voter.voted_at),

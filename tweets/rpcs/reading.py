@@ -34,7 +34,7 @@ from tweets.selectors import drafts as draft_selectors
 from tweets.selectors import groups as group_selectors
 from tweets.selectors.groups import list_for_digest
 from tweets.selectors.listings import public_with_replies
-from tweets.selectors.polls import find_voters_of_any_round, list_answers
+from tweets.selectors.polls import find_voters_of_any_round, list_votes
 from tweets.selectors.versions import (
     descriptions_of,
     find_earlier_media,
@@ -101,7 +101,7 @@ def find_undone(reactions: Collection[Reaction], *, kind: ReactionKind) -> set[R
     return selectors.find_undone(kind, reactions)
 
 
-participants.list_answers.implement(list_answers)
+participants.list_votes.implement(list_votes)
 groups.list_for_digest.implement(list_for_digest)
 
 

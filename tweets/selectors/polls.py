@@ -10,7 +10,7 @@ from django.db.models import Count, Q
 from common.http.pagination import Page, cut_page
 from grpc_services.clients import enforcement, polls
 from grpc_services.clients.calls import MAX_IDS
-from grpc_services.clients.participants import Answer
+from grpc_services.clients.participants import CastVote
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import MarkKey
 from tweets.models import Tweet, Vote
@@ -20,14 +20,14 @@ from tweets.rules.polls import is_over
 
 def list_voters(
     tweet_id: int, after_id: int | None, limit: int | None, *, round: int
-) -> list[Answer]:
+) -> list[CastVote]:
     """Returns the round's voters in order of id. The caller checks that the poll shows them."""
     votes = Vote.objects.filter(tweet_id=tweet_id, round=round, user_id__gt=after_id or 0)
-    rows = votes.order_by("user_id").values_list(*Answer._fields)[:limit]
-    return [Answer(id, tuple(map(int, choices)), *details) for id, choices, *details in rows]
+    rows = votes.order_by("user_id").values_list(*CastVote._fields)[:limit]
+    return [CastVote(id, tuple(map(int, choices)), *details) for id, choices, *details in rows]
 
 
-def list_answers(tweet_id: int) -> list[Answer]:
+def list_votes(tweet_id: int) -> list[CastVote]:
     poll = _find_poll(tweet_id)
     return list_voters(tweet_id, None, None, round=poll.round) if poll and poll.shows_voters else []
 

@@ -16,7 +16,7 @@ from common.observability.metrics import POLL_END_LAG
 from grpc_services.clients import polls
 from grpc_services.clients.polls import Poll
 from grpc_services.clients.tweets import Tweet as TweetRecord
-from grpc_services.domain.answers import digest_question
+from grpc_services.domain.named_polls import digest_question
 from hydration.invalidate import Change, drop_after_commit
 from messaging import periodic
 from messaging.events import PollEnded, PollVoted

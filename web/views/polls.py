@@ -65,9 +65,9 @@ def voters(request: Request, name: str, tweet_id: str) -> HttpResponse:
 
 
 @signed_in
-def download_answers(request: Request, name: str, tweet_id: str) -> HttpResponse:
+def download_votes(request: Request, name: str, tweet_id: str) -> HttpResponse:
     # Excel needs the byte order mark to read the file as UTF-8.
-    content = accounts.get_answer_table(tweet_id)["csv"].encode("utf-8-sig")
+    content = accounts.get_vote_table(tweet_id)["csv"].encode("utf-8-sig")
     headers = {"Content-Disposition": f'attachment; filename="answers-{tweet_id}.csv"'}
     headers["Cache-Control"] = "no-store"
     return HttpResponse(content, content_type="text/csv; charset=utf-8", headers=headers)

@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from common.drift import Drift
 from common.ids import MAX_ID
-from common.tokens.answer_links import AnswerLink
+from common.tokens.vote_links import VoteLink
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.groups import Reader
 from grpc_services.clients.imports import (
@@ -112,7 +112,7 @@ class Subjects:
             "likes": [(tweet_id, user_id)],
             "limit": 100,
             "with_public": True,
-            "link": AnswerLink(user_id, tweet_id, 0, "", ""),
+            "link": VoteLink(user_id, tweet_id, 0, "", ""),
             "list_id": self.list_id,
             "member": "",
             "names": ["a"],

@@ -121,7 +121,7 @@ tweets.Calls/own_data.count_rows                     401     found    none     n
 tweets.Calls/own_data.get_rows                       401     found    none     none       none
 tweets.Calls/participants.find_involved_ids          401     none     none     none       none
 tweets.Calls/participants.get_involved_ids           401     none     none     none       none
-tweets.Calls/participants.list_answers               401     none     none     none       none
+tweets.Calls/participants.list_votes               401     none     none     none       none
 tweets.Calls/participants.get_voter_ids              401     none     none     none       none
 tweets.Calls/public_entries.get_author_ids           401     found    found    found      found
 tweets.Calls/remote_images.attach                    401     none     none     none       none

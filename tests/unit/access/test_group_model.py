@@ -29,7 +29,7 @@ from accounts.services.broadcasts import send_broadcasts
 from accounts.services.digests import switch_digest
 from common.fediverse.ids import tweet_uri
 from common.outgoing.client import Client
-from common.tokens.answer_links import make_answer_url
+from common.tokens.vote_links import make_vote_url
 from mastodon_api.ids import status_id
 from messaging.models import OutboxEvent
 from notifications.models import Notification
@@ -292,7 +292,7 @@ class Groups(RuleBasedStateMachine):
     def _check_answer_pages(self, posts: list[Post]) -> None:
         """Gives everybody a link, as if they had been members when it was mailed."""
         for (name, user), post in product(self.users.items(), posts):
-            url = make_answer_url(
+            url = make_vote_url(
                 user_id=user.id,
                 tweet_id=int(post.id),
                 epoch=user.session_epoch,

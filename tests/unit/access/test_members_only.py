@@ -40,7 +40,7 @@ OPEN_ROUTES = """
 /reclaim /login/sso /login/sso/back /login/sso/account /login/sso/link /login/sso/out /unsubscribe
 /about/site.css /about/images/<kind>-<digest>.png /favicon.ico /robots.txt /help /help/<topic>
 /sw.js /avatars/<user_id>.svg /avatars/<user_id>.png /avatars/<user_id>/banner.png /your-data
-/jsi18n/<code>.js
+/jsi18n/<code>.js /answer
 
 /site /docs /schema /health /ready
 /users/register /users/login /users/login/suspended /users/refresh /users/logout /users/forgot
@@ -67,7 +67,7 @@ read_new_identity register_identity link_identity link_identity_by_mail reclaim_
 release_email list_actions_suspended answer_action_suspended stop_mail stop_broadcast_mail
 register_app read_app_request issue_app_token open_app_session revoke_app_token register_by_app
 start_mailed_export find_mailed_export read_reclaim_link
-stop_digest read_mailed_poll answer_mailed_poll
+stop_digest read_mailed_poll vote_in_mailed_poll
 """
 
 

@@ -15,7 +15,7 @@ from tests.unit.web.conftest import Visit
 from web import urls
 
 OPEN = {
-    "about/rules", "about/privacy", "about/contact", "release", "unsubscribe",
+    "about/rules", "about/privacy", "about/contact", "release", "unsubscribe", "answer",
     "help", "help/<slug:topic>", "reclaim", "your-data",
     "", "about", "about/design", "explore", "forgot", "login", "logout", "settings",
     "settings/language",
@@ -71,7 +71,7 @@ def is_sent_to_log_in(route: str, alice: User) -> bool:
         response = client.get(url)
         if response.status_code == 404:  # only a form calls it
             response = client.post(url)
-    assert response.status_code in (200, 302), route
+    assert response.status_code in ((422,) if route == "answer" else (200, 302)), route  # no link
     return response.get("Location", "").startswith("/login?next=")
 
 

@@ -8,6 +8,6 @@ class LinkBody(StrictSerializer):
     link = TextField(max_length=500)
 
 
-class AnswerBody(LinkBody, VoteBody):
+class MailedVoteBody(LinkBody, VoteBody):
     round = CountField(min_value=0)
     shows_voters = None  # type: ignore[assignment]  # DRF's way to remove a field

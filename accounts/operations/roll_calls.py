@@ -8,13 +8,13 @@ from rest_framework import serializers
 
 from accounts import selectors
 from accounts.examples import user_with_relation
-from accounts.selectors.answers import RollCall, find_next_step, get_roll_call, select_named
+from accounts.selectors.roll_calls import RollCall, find_next_step, get_roll_call, select_named
 from accounts.serializers.groups import TweetIdQuery
 from accounts.serializers.users import UsersAnswer
 from common.http.pagination import DEFAULT_LIMIT, PageQuery, cut_page, format_cursor, read_cursor
 from common.ids import require_id
 from common.text.spreadsheets import format_lines
-from grpc_services.domain.answers import digest_question
+from grpc_services.domain.named_polls import digest_question
 from hydration.people import serialize_people
 from hydration.shapes import Json
 from operations import responses
@@ -65,13 +65,13 @@ def list_unanswered(
         "users": serialize_people(page.items, viewer_id=caller.viewer_id),
         "next": format_cursor(page.next),
         "total": len(call.missing_ids),
-        "num_outdated": sum(answer.is_outdated(question) for answer in call.answers),
+        "num_outdated": sum(vote.is_outdated(question) for vote in call.votes),
         "next_step": find_next_step(call),
     }
 
 
 @operation("GET", internal=True, scope="read", query=TweetIdQuery)
-def get_answer_table(caller: SignedIn, tweet_id: str) -> Json:
+def get_vote_table(caller: SignedIn, tweet_id: str) -> Json:
     """Returns a CSV with a row for each voter and for each missing person."""
     call = _get_roll_call(caller, tweet_id)
     rows = sorted(_list_rows(call, caller.viewer_id), key=lambda row: row[0].casefold())
@@ -94,10 +94,10 @@ def _list_rows(call: RollCall, viewer_id: int) -> Iterator[list[str]]:
     names = {id: [name or username, username] for id, name, username in users}
     hidden, positions = [_("(hidden)"), ""], range(len(call.poll.options))
     question, present_ids = digest_question(call.tweet), call.member_ids | {call.tweet.user_id}
-    for answer in call.answers:
-        time = f"{answer.voted_at.astimezone(UTC):%Y-%m-%d %H:%M}" if answer.voted_at else ""
-        chosen = [str(int(position in answer.choices)) for position in positions]
-        marks = (answer.is_by_mail, answer.is_outdated(question), answer.user_id in present_ids)
-        yield [*names.get(answer.user_id, hidden), *chosen, time, *(str(int(m)) for m in marks)]
+    for vote in call.votes:
+        time = f"{vote.voted_at.astimezone(UTC):%Y-%m-%d %H:%M}" if vote.voted_at else ""
+        chosen = [str(int(position in vote.choices)) for position in positions]
+        marks = (vote.is_by_mail, vote.is_outdated(question), vote.user_id in present_ids)
+        yield [*names.get(vote.user_id, hidden), *chosen, time, *(str(int(m)) for m in marks)]
     for id in call.missing_ids:
         yield names.get(id, hidden) + [""] * (len(positions) + 3) + ["1"]

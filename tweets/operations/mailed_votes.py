@@ -1,32 +1,32 @@
 """Internal operations for the page that a poll's mail links to."""
 
 from common.errors import Invalid
-from common.tokens.answer_links import read_answer_link
+from common.tokens.vote_links import read_vote_link
 from hydration.shapes import Json
 from operations.declaring import NoToken, operation
-from tweets.serializers.mailed_answers import AnswerBody, LinkBody
-from tweets.services import mailed_answers
+from tweets.serializers.mailed_votes import LinkBody, MailedVoteBody
+from tweets.services import mailed_votes
 
 
 def _find_member(body: Json) -> str | None:
     """The rate limit counts by member, because a whole company may have one IP address."""
     try:
-        return f"answer link of {read_answer_link(str(body.get('link'))).user_id}"
+        return f"answer link of {read_vote_link(str(body.get('link'))).user_id}"
     except Invalid:
         return None
 
 
 @operation("GET", internal=True, body=LinkBody, counts_for=_find_member)
 def read_mailed_poll(caller: NoToken, link: str) -> Json:
-    return _serialize(mailed_answers.open_poll(read_answer_link(link)))
+    return _serialize(mailed_votes.open_poll(read_vote_link(link)))
 
 
-@operation("POST", internal=True, body=AnswerBody, counts_for=_find_member)
-def answer_mailed_poll(caller: NoToken, link: str, choices: list[int], round: int) -> Json:
-    return _serialize(mailed_answers.answer(read_answer_link(link), choices, round=round))
+@operation("POST", internal=True, body=MailedVoteBody, counts_for=_find_member)
+def vote_in_mailed_poll(caller: NoToken, link: str, choices: list[int], round: int) -> Json:
+    return _serialize(mailed_votes.vote(read_vote_link(link), choices, round=round))
 
 
-def _serialize(mailed: mailed_answers.MailedPoll) -> Json:
+def _serialize(mailed: mailed_votes.MailedPoll) -> Json:
     """Has neither the post's text nor anybody else's answer."""
     poll = mailed.tweet.poll
     assert poll  # `open_poll` has checked that

@@ -9,10 +9,10 @@ from django.utils.translation import gettext as _
 from common.errors import Invalid
 from common.tokens.fingerprints import fingerprint_of
 
-_SALT = "answer_links"
+_SALT = "vote_links"
 
 
-class AnswerLink(NamedTuple):
+class VoteLink(NamedTuple):
     user_id: int
     tweet_id: int
     epoch: int  # of the member's sessions, so that logging out everywhere ends the link
@@ -23,15 +23,15 @@ class AnswerLink(NamedTuple):
         return self.email_fingerprint == fingerprint_of(email, salt=_SALT)
 
 
-def make_answer_url(*, user_id: int, tweet_id: int, epoch: int, email: str, question: str) -> str:
-    link = AnswerLink(user_id, tweet_id, epoch, fingerprint_of(email, salt=_SALT), question)
+def make_vote_url(*, user_id: int, tweet_id: int, epoch: int, email: str, question: str) -> str:
+    link = VoteLink(user_id, tweet_id, epoch, fingerprint_of(email, salt=_SALT), question)
     return f"{settings.SITE_URL}/answer?link={signing.Signer(salt=_SALT).sign_object(link)}"
 
 
-def read_answer_link(link: str) -> AnswerLink:
+def read_vote_link(link: str) -> VoteLink:
     """Raises `Invalid`. A link has no lifetime of its own, because it ends with its poll."""
     try:
-        return AnswerLink(*signing.Signer(salt=_SALT).unsign_object(link))
+        return VoteLink(*signing.Signer(salt=_SALT).unsign_object(link))
     except signing.BadSignature:
         raise refused_link_error() from None
 

@@ -21,7 +21,7 @@ def is_confirmation(poll: Poll | None) -> bool:
     return bool(poll and len(poll.options) == 1)
 
 
-def takes_answers_by_mail(tweet: Tweet) -> bool:
+def takes_votes_by_mail(tweet: Tweet) -> bool:
     """Nobody confirms attachments by mail, because reading them needs a log-in."""
     needs_log_in = is_behind_warning(tweet) or (is_confirmation(tweet.poll) and bool(tweet.media))
     return is_open_and_named(tweet.poll) and not needs_log_in

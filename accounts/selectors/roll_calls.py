@@ -13,7 +13,7 @@ from accounts.selectors.people import without_blocked
 from common.errors import no_such
 from common.limits.counts import MAX_REMINDERS
 from grpc_services.clients import participants, tweets
-from grpc_services.clients.participants import Answer
+from grpc_services.clients.participants import CastVote
 from grpc_services.clients.polls import Poll
 
 
@@ -22,7 +22,7 @@ class RollCall(NamedTuple):
 
     tweet: tweets.Tweet
     poll: Poll
-    answers: list[Answer]
+    votes: list[CastVote]
     missing_ids: list[int]  # in ascending order
     member_ids: set[int]  # those who are expected to answer
     may_notify: bool  # the viewer has the right to mail this post
@@ -41,11 +41,11 @@ def get_roll_call(viewer: User, tweet_id: int) -> RollCall:
         is_author=is_author,
         is_moderator=is_moderator,
     )
-    answers = participants.list_answers(tweet.id)
+    votes = participants.list_votes(tweet.id)
     member_ids = set(select_members(tweet.user_id, group_id).values_list("id", flat=True))
-    missing_ids = sorted(member_ids.difference(answer.user_id for answer in answers))
+    missing_ids = sorted(member_ids.difference(vote.user_id for vote in votes))
     may_notify = settings.MEMBERS_ONLY and is_author and (is_leader if group_id else is_moderator)
-    return RollCall(tweet, tweet.poll, answers, missing_ids, member_ids, may_notify)
+    return RollCall(tweet, tweet.poll, votes, missing_ids, member_ids, may_notify)
 
 
 def find_next_step(call: RollCall) -> Literal["notify", "wait", "remind"] | None:

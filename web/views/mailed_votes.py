@@ -7,7 +7,7 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 
 from common.errors import Conflict, Invalid, Malformed
-from common.tokens.answer_links import read_answer_link
+from common.tokens.vote_links import read_vote_link
 from tweets import operations as tweets
 from web.outdated_pages import takes_any_version
 from web.pages.decorators import page
@@ -18,11 +18,11 @@ from web.visitors import Request
 
 @takes_any_version
 @page
-def answer(request: Request) -> HttpResponse:
+def vote(request: Request) -> HttpResponse:
     link, post_url = request.GET.get("link", ""), "/home"
     render = partial(render_page, request, "answer.html")
     try:
-        post_url = f"/t/{read_answer_link(link).tweet_id}"
+        post_url = f"/t/{read_vote_link(link).tweet_id}"
         if request.visitor:  # they may have got somebody else's mail, and answer as themselves
             return redirect(post_url)
         poll = tweets.read_mailed_poll(link)
@@ -32,7 +32,7 @@ def answer(request: Request) -> HttpResponse:
         return render(poll=poll, post_url=post_url)
     try:
         choices, round = _read_form(request)
-        poll = tweets.answer_mailed_poll(link, choices, round)
+        poll = tweets.vote_in_mailed_poll(link, choices, round)
     except (Conflict, Invalid, Malformed) as error:
         return render(status=422, poll=poll, post_url=post_url, problem=first_message(error))
     return render(poll=poll, post_url=post_url, is_saved=True)
