@@ -23,7 +23,7 @@ def read_mailed_poll(caller: NoToken, link: str) -> Json:
 
 @operation("POST", internal=True, body=MailedVoteBody, counts_for=_find_member)
 def vote_in_mailed_poll(caller: NoToken, link: str, choices: list[int], round: int) -> Json:
-    return _serialize(mailed_votes.vote(read_vote_link(link), choices, round=round))
+    return _serialize(mailed_votes.cast_vote(read_vote_link(link), choices, round=round))
 
 
 def _serialize(mailed: mailed_votes.MailedPoll) -> Json:

@@ -34,7 +34,7 @@ def open_poll(link: VoteLink) -> MailedPoll:
     raise refused_link_error()
 
 
-def vote(link: VoteLink, choices: Collection[int], *, round: int) -> MailedPoll:
+def cast_vote(link: VoteLink, choices: Collection[int], *, round: int) -> MailedPoll:
     mailed = open_poll(link)
     tweet = vote(
         tweet_id=link.tweet_id,

@@ -46,7 +46,7 @@ def read_voters(viewer: Person, tweet_id: int) -> dict[str, list[int]]:
 
 def prepare_poll(row: str, tweet_id: int) -> dict[str, Any]:
     """Gives the poll names if the visibility table's row needs them. Returns a vote's fields."""
-    if row in ("DELETE /tweet/<tweet_id>/vote", "GET /tweet/<tweet_id>/voters"):
+    if row == "DELETE /tweet/<tweet_id>/vote" or row.endswith(("/voters", "/unanswered")):
         poll = polls.load(Tweet.objects.get(id=tweet_id).poll)
         assert poll
         Tweet.objects.filter(id=tweet_id).update(poll=polls.dump(replace(poll, shows_voters=True)))

@@ -61,6 +61,9 @@ g!-- g!--     g!--      g!--     g!--      g!--  g!--   ----    ----     ----   
     POST   /users/me/drafts/<draft_id>/publish: a thread's parent
     POST   /tweet/<tweet_id>/reply
 
+gg-- g!--     g!--      g!--     g!--      g!--  g!--   ----    ----     ----      401
+    GET    /tweet/<tweet_id>/unanswered
+
 !!-- gg--     gg--      gg--     gg--      gg--  gg--   ----    ----     ----      401
     POST   /tweet/<tweet_id>/vote
 
