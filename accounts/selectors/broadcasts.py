@@ -16,7 +16,7 @@ REMINDER_GAP = timedelta(hours=24)  # after the post's last notification
 
 def select_members(author_id: int, group_id: int | None = None) -> QuerySet[User]:
     """Selects the members of the group, or else of the site, without the author."""
-    members = User.objects.members().exclude(id=author_id)
+    members: QuerySet[User] = User.objects.members().exclude(id=author_id)
     if group_id:
         members = members.filter(id__in=Membership.objects.filter(group=group_id).values("user_id"))
     return members

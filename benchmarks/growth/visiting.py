@@ -356,7 +356,7 @@ def _handle_all() -> None:
         pass
 
 
-def _count_buffers(work: Callable[[], None]) -> int:
+def _count_buffers(work: Callable[[], object]) -> int:
     before = _read_buffers()
     work()
     return _read_buffers() - before
