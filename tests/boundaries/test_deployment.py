@@ -27,7 +27,7 @@ KEDA = "keda.sh/"  # not in the schemas of Kubernetes
 LAYOUTS = sorted({file.stem for file in (ROOT / "deploy/stack").glob("*.cfg")} - {"haproxy"})
 # The routes outside media that take or send files.
 TRANSFERS = (
-    *("/compose/media", "/settings/data/export", "/settings/data/import"),
+    *("/compose/media", "/documents/7.7", "/settings/data/export", "/settings/data/import"),
     *("/users/me/export", "/users/me/import"),
 )
 

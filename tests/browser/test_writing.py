@@ -197,7 +197,8 @@ def test_the_composer_is_one_line_until_it_is_used(
     text.fill("Hello")
     text.blur()
 
-    names = ["Pictures", "Poll", "Warning", "Thread", "Schedule", "Draft"]
+    names = ["Pictures", "File"] if has_scripts else ["Files"]
+    names += ["Poll", "Warning", "Thread", "Schedule", "Draft"]
     expect(form.locator(".tool:visible")).to_have_text(names)
     assert form.locator(".tool:visible").evaluate_all(
         "tools => tools.every(tool => tool.scrollWidth <= tool.clientWidth)"

@@ -113,6 +113,9 @@ def test_its_events_complete_the_data(drain: Drain, api: APIClient) -> None:
     assert [hit["author"]["username"] for hit in found] == ["alice"]
 
     posts = [media.load(tweet.media) for tweet in Tweet.objects.exclude(media="")]
+    (documents,) = [files for files in posts if files[0].kind == "file"]
+    assert all(document.name for document in documents)
+    posts.remove(documents)
     assert {len(pictures) for pictures in posts} == {1, 2, 3, 4}
     assert all(picture.alt for pictures in posts for picture in pictures)
     assert not Media.objects.filter(holder_id=None).exclude(purpose=LINK_PURPOSE).exists()

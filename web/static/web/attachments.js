@@ -125,7 +125,7 @@ export function startAttaching(form) {
     button.hidden = false;
     button.addEventListener("click", () => Object.assign(fileInput, { accept: button.matches(".attach") ? accept : `${sounds},${documents}` }).click());
   }
-  form.addEventListener("focusin", () => withControls(() => {}));
+  form.addEventListener("beforeinput", () => withControls(() => {}));
   for (const row of form.querySelectorAll("[data-posted]")) {
     const media = JSON.parse(row.dataset.posted);
     uploads.set(media.id, Object.assign(new Upload(), { state: "ready", note: "", media }));

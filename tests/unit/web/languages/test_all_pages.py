@@ -119,7 +119,7 @@ def test_no_page_or_refusal_has_a_latin_word(
         results = [*pages.items(), *submit_forms(browser, pages, "")]
         results += submit_forms(browser, pages, "猫" * 3000)
         for path, html in results:
-            text = read_page(html)
+            text = read_page(html).replace("has:file", "")  # the search that *Files* links to
             words |= dict.fromkeys(find_latin_words(text, allowed=NAMES), path)
             assert not REPEATED_LABEL.search(text), path
             opened_paths.add(path)
