@@ -71,8 +71,8 @@ def test_a_search_for_its_method_and_path_finds_each_operation() -> None:
 
     missing = {route for route in routes if f'"{route}"' not in source}
 
-    other_views = {"GET /health", "GET /ready", "GET /live/events", "GET /users/me/export"}
-    assert missing == other_views
+    downloads = {"GET /users/me/export", "GET /media/{media_id}/file"}
+    assert missing == {"GET /health", "GET /ready", "GET /live/events", *downloads}
 
 
 def need_for_a_token(security: list[dict[str, list[str]]]) -> str:

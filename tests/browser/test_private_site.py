@@ -52,6 +52,9 @@ def test_an_administrator_sets_up_a_site_that_only_members_read(
     member = open_browser(base_url=club, viewport=PHONE)
     join(member, link, look)
     post_long_tweet(member, look)
+    begin_step(founder.page, "Turn on the weekly digest")
+    press(founder.page, "Turn the digest on")
+    expect(founder.page.get_by_text("The digest is on.")).to_be_visible()
 
     founder.page.goto("/home")
     expect(founder.page.get_by_text("Set up your site")).to_be_hidden()

@@ -8,7 +8,12 @@ the next release empties these tables.
 # comparison cannot tell that the change is harmless, as with a wider pattern.
 CORRECTIONS: dict[str, dict[str, str]] = {
     "http": {},
-    "mastodon": {},
+    "mastodon": {
+        f"MediaAttachment in responses > meta > {name}: is gone": (
+            "only the new type `audio` has another `meta`, with the duration alone"
+        )
+        for name in ("focus", "original", "small")
+    },
     "commands": {
         "manage.py audit > --only: no longer accepts 'pulling'": (
             "neither --help nor the manual had this second name of `timelines`"
