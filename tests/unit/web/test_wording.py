@@ -54,7 +54,7 @@ def test_no_branch_of_a_template_toast_or_label_says_tweet(pattern: str) -> None
 @pytest.mark.django_db
 @pytest.mark.parametrize("kind", texts.TEXTS)
 def test_no_mail_says_tweet(kind: str, mailoutbox: list) -> None:
-    names = "author group link links reset_link summary text time tweet_id unsubscribe_url"
+    names = "author group link links reset_link subject summary text time tweet_id unsubscribe_url"
     values = dict.fromkeys(names.split(), "")
     texts.send(kind, email="alice@example.com", username="alice", member="bob", **values)
     [mail] = mailoutbox

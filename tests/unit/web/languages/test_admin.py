@@ -9,7 +9,7 @@ from django.contrib import admin
 from django.contrib.admin.models import LogEntry as HistoryEntry
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.template.loader import render_to_string
-from django.test import Client
+from django.test import Client, override_settings
 from django.utils import timezone
 from django.utils.functional import lazy
 from pytest_django import Settings
@@ -125,6 +125,8 @@ def test_no_page_of_a_site_in_use_has_an_english_word(
 
     paths = ["/admin/", case.url, f"/admin/notify/{own_id}/", *tasks]
     pages = dict(crawl(browser, paths, within="/admin/"))
+    with override_settings(MEMBERS_ONLY=True):
+        pages |= crawl(browser, ["/admin/accounts/digest/"], within="/admin/accounts/digest/")
 
     lists = {f"/admin/{m._meta.app_label}/{m._meta.model_name}/" for m in admin.site._registry}
     assert lists <= pages.keys()

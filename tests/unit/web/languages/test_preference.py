@@ -158,7 +158,7 @@ def test_a_suspended_members_mail_has_their_language(alice: User) -> None:
 
 
 def test_every_mail_is_translated(mailoutbox: list[EmailMessage]) -> None:
-    names = "author group link links member reset_link summary text time tweet_id"
+    names = "author group link links member reset_link subject summary text time tweet_id"
     values = dict.fromkeys(names.split(), "1") | {"unsubscribe_url": "https://club.example/1"}
     with texts.in_language_of(None):
         for kind in texts.TEXTS:
