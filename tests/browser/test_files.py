@@ -146,6 +146,8 @@ def test_other_engines_post_play_and_seek_a_sound(
     tab.go(f"/@{member.username}")
 
     player = tab.find("audio")
+    if not tab.run("""return arguments[0].canPlayType('audio/mp4; codecs="mp4a.40.2"')""", player):
+        pytest.skip("this browser cannot decode AAC: install gstreamer1.0-libav")
     tab.run("Object.assign(arguments[0], { muted: true }).play()", player)
     tab.wait(lambda: tab.run("return arguments[0].currentTime > 0", player), "play")
     tab.run("arguments[0].currentTime = 20", player)

@@ -56,4 +56,6 @@ def test_a_sound_arrives(sites, open_phone, shots) -> None:  # noqa: F811
 
     url = alice.page.locator("audio").get_attribute("src")
     assert url.startswith("/media/files/")
-    alice.page.evaluate("document.querySelector('audio').play()")
+    # The event for the finished copy may replace the post at this moment.
+    alice.page.evaluate("void document.querySelector('audio').play().catch(() => {})")
+    alice.page.wait_for_function("() => document.querySelector('audio').currentTime > 0")

@@ -7,5 +7,5 @@ export function reloadCard(element, url) {
   const id = element.closest(".tweet")?.dataset.id;
   if (!id || failedUrls.has(url)) return;
   failedUrls.add(url);
-  handlers.tweet_edited({ id }).catch(() => {}); // offline
+  handlers.tweet_edited({ id })?.catch(() => {}); // offline
 }
