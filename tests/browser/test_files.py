@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import FilePayload, Locator, expect
 
+from accounts.auth import demo_password
 from tests.browser.test_chats import url_of
 from tests.browser.test_groups import PHONE, Team, team  # noqa: F401 fixture
 from tests.browser.test_uploading import allow_refusals, press, wait_until_ready
@@ -152,3 +153,27 @@ def test_other_engines_post_play_and_seek_a_sound(
     tab.wait(lambda: tab.run("return arguments[0].currentTime > 0", player), "play")
     tab.run("arguments[0].currentTime = 20", player)
     tab.wait(lambda: tab.run("return arguments[0].currentTime > 20.2", player), "seek")
+
+
+def test_other_engines_post_and_find_the_minutes(
+    tab: Tab, new_member: NewMember, tmp_path: Path
+) -> None:
+    member = new_member()
+    name = f"Minutes_{member.username}.pdf"
+    member.submit("/logout")
+    member.submit("/login", email=demo_password.email_of("alice"), password=demo_password.PASSWORD)
+    tab.become(member)
+    (path := tmp_path / name).write_bytes(PDF)
+    tab.go("/compose")
+    tab.choose_files("File", path)
+    tab.find("[data-state=ready]", text=name)
+    tab.press("Post", within=".composer")
+    search = "/explore?tab=newest&q=has:file"
+    tab.wait(lambda: name in member.read(search), "index the minutes")
+
+    tab.go(search)
+
+    row = tab.find("a.file-row", text=name)
+    script = "return fetch(arguments[0].href).then((r) => r.blob()).then((file) => file.size)"
+    assert tab.run(script, row) == len(PDF)
+    tab.take_screenshot().save(tmp_path / "minutes.png")
