@@ -39,7 +39,7 @@ SELECT
 FROM information_schema.columns
 WHERE table_name ~ '^(accounts|tweets|notifications|media|moderation|federation)_'
     AND is_nullable = 'NO' AND column_default IS NULL AND is_identity = 'NO'
-    AND data_type !~ 'time|json'
+    AND data_type !~ 'date|time|json'
 UNION ALL
 SELECT 'DROP INDEX ' || indexrelid::regclass, pg_get_indexdef(indexrelid) FROM pg_index
 WHERE indrelid::regclass::text ~ '^(tweets_|notifications_|media_|accounts_follow$)'
