@@ -22,7 +22,8 @@ from django.utils.module_loading import import_string
 
 from accounts.auth import tokens
 from accounts.mail import texts
-from accounts.models import DomainChange, QueuedMail, User
+from accounts.models import Broadcast, DomainChange, EmailState, QueuedMail, User
+from accounts.selectors.broadcasts import REMINDER_GAP
 from accounts.services import apply_domain_changes, digests, restrictions
 from accounts.services.auth import apps, password_reset
 from accounts.services.registration import create_account
@@ -139,7 +140,12 @@ class _Placeholders(dict[str, Any]):
             return execute("tweets", f"SELECT {_SQL_BY_NAME[name]}", [])[0][0]
         if name in _CODE_MAKERS:
             return _CODE_MAKERS[name]()
+        if name == "notified_call":
+            earlier = {"user_id": 0, "cursor": None, "created_at": timezone.now() - REMINDER_GAP}
+            Broadcast.objects.get_or_create(earlier, tweet_id=int(self["call"]))
+            return self["call"]
         if name == "vote_link":
+            User.objects.filter(username="plain").update(email_state=EmailState.CONFIRMED)
             user = User.objects.get(username="plain")
             url = make_vote_url(
                 user_id=user.id,
