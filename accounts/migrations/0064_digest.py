@@ -26,7 +26,7 @@ class Migration(migrations.Migration):
             name='mails_digest',
             field=models.BooleanField(db_default=True, default=True),
         ),
-        # Whoever has refused the mails to everybody has not asked for a digest either.
+        # Members who have refused the mails to everybody start without the digest.
         migrations.RunSQL(
             'UPDATE accounts_preferences SET mails_digest = mails_broadcasts', migrations.RunSQL.noop
         ),

@@ -48,7 +48,7 @@ class UnansweredAnswer(UsersAnswer):
 def list_unanswered(
     caller: SignedIn, tweet_id: str, cursor: str | None = None, limit: int = DEFAULT_LIMIT
 ) -> Json:
-    """Who has not answered a poll yet.
+    """List the members who have not answered a poll.
 
     The poll must have `shows_voters`, and be in a group or be public on a members-only site (404).
     A group's leaders and the poll's author see its list, and moderators that of the whole site
