@@ -1,5 +1,6 @@
 """The composer's size, its menu of audiences, and its place above a phone's keyboard."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -81,7 +82,7 @@ def test_the_tools_and_the_button_stay_above_the_keyboard(alice: Visitor, place:
         page.goto("/compose")
     page.locator("[name=content]").fill(LONG_TEXT)
     assert edge(page.locator(".tools"), "bottom") == PHONE["height"]
-    page.wait_for_function("document.documentElement.style.getPropertyValue('--visible-top')")
+    expect(page.locator("html")).to_have_attribute("style", re.compile("--visible-top"))
 
     page.evaluate(OPEN_KEYBOARD, [height, top])
 
