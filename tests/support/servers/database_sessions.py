@@ -6,11 +6,33 @@ definitions of all tables again, which takes longer than most of these tests.
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from threading import Thread, current_thread
+from weakref import WeakKeyDictionary
 
 import pytest
 from django.db import Error, connections
 from django.db.backends.base.base import BaseDatabaseWrapper
+from django.db.backends.signals import connection_created
+from django.dispatch import receiver
 from django.test import TransactionTestCase
+
+_threads_by_connection: WeakKeyDictionary[BaseDatabaseWrapper, Thread] = WeakKeyDictionary()
+
+
+@receiver(connection_created)
+def _remember_thread(connection: BaseDatabaseWrapper, **_: object) -> None:
+    if connection.vendor == "postgresql":
+        _threads_by_connection[connection] = current_thread()
+
+
+def close_those_of_ended_threads() -> None:
+    """Otherwise they would wait for the garbage collector, and PostgreSQL has only 200."""
+    for reference in _threads_by_connection.keyrefs():
+        connection = reference()
+        if connection and not _threads_by_connection[connection].is_alive():
+            del _threads_by_connection[connection]
+            if connection.connection and connection not in connections.all(initialized_only=True):
+                connection.connection.close()
 
 
 @contextmanager

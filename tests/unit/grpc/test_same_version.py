@@ -181,6 +181,7 @@ def test_a_public_read_needs_no_version(path: str) -> None:
 def test_the_public_write_needs_no_version(alice: User) -> None:
     body = pb.IncrementTweetsReq(user_id=str(alice.id), idempotency_key="one").SerializeToString()
 
-    call_without_version("/user_service.User/IncrementTweets", body)
+    status = call_without_version("/user_service.User/IncrementTweets", body)
 
+    assert status is grpc.StatusCode.OK
     assert User.objects.get(id=alice.id).num_tweets == 1
