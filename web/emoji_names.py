@@ -9,6 +9,11 @@ from common.text.folding import fold
 
 _SKIN_TONE_PATTERN = re.compile("[\U0001f3fb-\U0001f3ff]")
 _SEPARATOR_PATTERN = re.compile(r"(?<=\w)\W")  # the sign of "-1" is part of its word
+COMMON_EMOJI = (
+    *"😀😄😂🙂😉😊😍😎🤔😅😮😢😭😴🥳🙈👍👎👏🙌🙏💪👋👀",
+    *("❤️", "☀️"),  # these have two code points
+    *"🔥🎉⭐✅❌❗❓🎂☕🏆⚽🎵📅📌",
+)
 
 
 class _Name(NamedTuple):
@@ -40,6 +45,13 @@ def search_emoji(prefix: str, *, limit: int) -> dict[str, str]:
     for name in matches:
         text_by_emoji.setdefault(name.emoji, name.text)
     return dict(list(text_by_emoji.items())[:limit])
+
+
+def name_common_emoji() -> dict[str, str]:
+    """Maps each of `COMMON_EMOJI` to its name in the page's language, or else in English."""
+    names = [*_list_names(current_language().partition("-")[0]), *_list_names(ENGLISH)]
+    text_by_emoji = {name.emoji: name.text for name in reversed(names)}
+    return {character: text_by_emoji[character] for character in COMMON_EMOJI}
 
 
 @cache

@@ -10,6 +10,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from common.fediverse.handles import HANDLE_PATTERN
 from grpc_services.domain.constants import USERNAME_PATTERN
 from web.views import (
+    avatars,
     chats,
     composing,
     drafting,
@@ -29,6 +30,7 @@ from web.views import (
     notifications,
     people,
     polls,
+    share_target,
     threads,
     timelines,
     tweets,
@@ -134,8 +136,8 @@ PAGES = [
     path("robots.txt", about.robots, name="robots"),
     path("sw.js", installing.service_worker, name="service_worker"),
     path("jsi18n/<slug:code>.js", catalogues.catalogue, name="script_catalogue"),
-    path("avatars/me", people.own_avatar, name="own_avatar"),
-    path("avatars/<int:user_id>.svg", people.avatar, name="avatar_svg"),
+    path("avatars/me", avatars.own_avatar, name="own_avatar"),
+    path("avatars/<slug:colour>-<str:initials>.png", avatars.default_avatar, name="avatar_png"),
     path("t/<tweet:tweet_id>", threads.by_id, name="tweet"),
     path(_PROFILE, people.profile, name="profile"),
     path(f"{_PROFILE}/replies", people.replies, name="profile_replies"),
@@ -153,10 +155,7 @@ PAGES = [
     path("about/rules", site_pages.site_page, {"kind": "rules"}, name="rules"),
     path("about/privacy", site_pages.site_page, {"kind": "privacy"}, name="privacy"),
     path("about/contact", site_pages.site_page, {"kind": "contact"}, name="contact"),
-    path("avatars/<int:user_id>.png", people.drawn_png, {"kind": "avatar"}, name="avatar_png"),
-    path(
-        "avatars/<int:user_id>/banner.png", people.drawn_png, {"kind": "banner"}, name="banner_png"
-    ),
+    path("avatars/<int:user_id>/banner.png", avatars.default_banner, name="banner_png"),
     path("requests", people.own_list, {"kind": "follow_requests"}, name="follow_requests"),
     path("blocks", people.own_list, {"kind": "blocks"}, name="blocks"),
     path("mutes", people.own_list, {"kind": "mutes"}, name="mutes"),
@@ -187,6 +186,7 @@ FORMS = [
     path("settings/email", emails.email, name="settings_email"),
     path("settings/email/confirm", emails.confirm, name="confirm_email"),
     path("compose", composing.compose, name="compose"),
+    path("share", share_target.share, name="share"),
     path("drafts/<draft:draft_id>", drafting.edit, name="draft"),
     path("drafts/<draft:draft_id>/schedule", drafts.schedule, name="schedule_draft"),
     path("drafts/<draft:draft_id>/delete", drafts.delete, name="delete_draft"),
@@ -261,6 +261,7 @@ ACTIONS = [
         announcements.dismiss,
         name="dismiss_announcement",
     ),
+    path("home/position", timelines.save_position, name="home_position"),
     path("setup/dismiss", setup.dismiss, name="dismiss_setup"),
     path("compose/lengths", composing.lengths, name="compose_lengths"),
     path("compose/preview", composing.preview_link, name="compose_preview"),

@@ -2,6 +2,7 @@
 
 from django.conf import settings
 
+from common.default_avatars import default_avatar_path
 from common.fediverse.ids import MEDIA_TYPE
 from common.text import html
 from federation import permissions
@@ -35,7 +36,8 @@ def serialize_user(profile: LocalProfile, pem: str) -> Json:
         return actor | {"suspended": profile.is_suspended and profile.is_sharing}
     extras = (("Website", user.website), ("Location", user.location))
     moving = {"alsoKnownAs": [*profile.alias_uris], "movedTo": profile.moved_to_uri}
-    images = {"icon": user.avatar_url, "image": user.header_url}
+    avatar_path = user.avatar_url or default_avatar_path(user.id, user.display_name)
+    images = {"icon": avatar_path, "image": user.header_url}
     return actor | {
         "type": "Service" if user.bot else "Person",
         "name": user.display_name,

@@ -4,6 +4,7 @@ from typing import Literal, NotRequired, TypedDict
 
 from django.conf import settings
 
+from common.default_avatars import default_avatar_path
 from common.fediverse.ids import user_uri
 from common.text import html
 from hydration.shapes import Json
@@ -116,7 +117,7 @@ class Relationship(TypedDict):
 
 def serialize_account(user: User, site: str) -> Account:
     id, name = user["id"], user["username"]
-    avatar = site + (user["avatar_url"] or f"/avatars/{id}.png")
+    avatar = site + (user["avatar_url"] or default_avatar_path(id, user["display_name"]))
     header = site + (user["header_url"] or f"/avatars/{id}/banner.png")
     url = user.get("url") or html.profile_url(name, site)
     return {

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop, ngettext
 
 from common.decision_titles import DECISION_TITLES
+from common.default_avatars import default_avatar_path
 from common.fediverse.handles import is_handle, shorten_handle
 from common.languages import current_language
 from common.limits.counts import MAX_PUSH_BODY_LENGTH
@@ -104,7 +105,8 @@ def _describe(notification: Json, subscription: Subscription) -> Json:
     if len(body) > MAX_PUSH_BODY_LENGTH:
         body = f"{body[: MAX_PUSH_BODY_LENGTH - 1]}…"
     return {
-        "icon": site_of(subscription) + (actor["avatar_url"] or f"/avatars/{actor['id']}.png"),
+        "icon": site_of(subscription)
+        + (actor["avatar_url"] or default_avatar_path(actor["id"], actor["display_name"])),
         "title": _format_title(notification, name),
         "body": body,
     }

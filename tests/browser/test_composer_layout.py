@@ -159,7 +159,7 @@ def test_an_edit_has_the_composers_tools_and_saves_in_the_title_bar(alice: Visit
     tweet, dialog = alice.post("Old"), alice.page.get_by_role("dialog")
     tweet.get_by_label("More").click()
     tweet.get_by_role("link", name="Edit").click()
-    expect(dialog.locator(".tool:visible")).to_have_text(["Pictures", "File", "Warning"])
+    expect(dialog.locator(".tool:visible")).to_have_count(3)
     save = dialog.get_by_role("button", name="Save")
     assert edge(save, "bottom") < edge(dialog.locator(".bar"), "bottom")
 

@@ -140,7 +140,7 @@ def test_other_engines_post_play_and_seek_a_sound(
     tab.become(member := new_member())
     (path := tmp_path / "Rehearsal.mp3").write_bytes(sound(seconds=30))
     tab.go("/compose")
-    tab.choose_files("File", path)
+    tab.choose_files("Add a document or sound file", path)
     tab.find("[data-state=ready]", text="Rehearsal.m4a")
     tab.press("Post", within=".composer")
     tab.wait(lambda: "<audio" in member.read(f"/@{member.username}"), "post the sound")
@@ -165,7 +165,7 @@ def test_other_engines_post_and_find_the_minutes(
     tab.become(member)
     (path := tmp_path / name).write_bytes(PDF)
     tab.go("/compose")
-    tab.choose_files("File", path)
+    tab.choose_files("Add a document or sound file", path)
     tab.find("[data-state=ready]", text=name)
     tab.press("Post", within=".composer")
     search = "/explore?tab=newest&q=has:file"

@@ -23,7 +23,7 @@ def test_the_readme_shows_the_product(open_browser: OpenBrowser, shots: Path, na
         page.goto("/explore?q=smallest+change")
         page.locator("article.tweet a.when").first.click()
     if name == "phone":
-        page.goto("/@bob")
+        page.goto("/g/sunday-ride")
     page.mouse.move(0, 0)  # nothing is hovered
     page.wait_for_load_state("networkidle")
 

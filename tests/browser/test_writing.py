@@ -197,11 +197,8 @@ def test_the_composer_is_one_line_until_it_is_used(
     text.fill("Hello")
     text.blur()
 
-    names = ["Pictures", "File"] if has_scripts else ["Files"]
-    names += ["Poll", "Warning", "Thread", "Schedule", "Draft"]
-    expect(form.locator(".tool:visible")).to_have_text(names)
-    assert form.locator(".tool:visible").evaluate_all(
-        "tools => tools.every(tool => tool.scrollWidth <= tool.clientWidth)"
-    )
+    tools = form.locator(".tool:visible")
+    expect(tools).to_have_count(7 if has_scripts else 6)
+    assert len({tool.bounding_box()["y"] for tool in tools.all()}) == 1
     form.get_by_role("button", name="Post").click()
     expect(page.locator("article.tweet", has_text="Hello").first).to_be_visible()

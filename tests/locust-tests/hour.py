@@ -149,6 +149,10 @@ class Browser(Member):
         page = self.open("/home", "home")
         if posts := re.findall(r'class="when" href="/@([\w-]+)/(\d+)"', page):
             Browser.posts = posts
+        # As web/static/web/read_position.js does.
+        newest_id = max(map(int, re.findall(r' id="t(\d+)"', page)), default=0)
+        if newest_id > int(_find(r'data-read="(\d+)"', page) or newest_id):
+            self.submit("/home/position", "position", {"entry_id": str(newest_id)})
 
     @task(212)
     def open_thread(self) -> None:

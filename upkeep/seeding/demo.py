@@ -17,6 +17,7 @@ from rich.progress import Progress
 from accounts.auth.demo_password import PASSWORD, email_of
 from accounts.models import Application, EmailState, Follow, FormerUsername, User
 from common.database.transactions import alias, atomic
+from common.default_avatars import COLOURS
 from common.ids import created_at
 from common.text.mentions import find_mentions
 from grpc_services.clients.tweets import Mention
@@ -206,11 +207,10 @@ def _users(people: Iterable[Person], since: datetime, rng: random.Random) -> dic
     users: dict[str, User] = {}
     for person in people:
         since += timedelta(minutes=rng.uniform(5, 600))
-        # A generated avatar has the hue `id % 360`. Steps of the golden angle (137°) give the
-        # demo's avatars distinct colours.
-        hue = len(users) * 137 % 360
+        # The id chooses the default avatar's colour. Neighbours get distant ones.
+        colour = len(users) * 5 % len(COLOURS)
         users[person.username] = User(
-            id=id_at(since, rng) // 360 * 360 + hue,
+            id=id_at(since, rng) // len(COLOURS) * len(COLOURS) + colour,
             username=person.username,
             email=email_of(person.username),
             email_state=EmailState.CONFIRMED,

@@ -12,11 +12,30 @@ from operations.responses import FeedPage, GroupFeedPage
 from web.display.cards import find_parent_authors, render_card
 from web.display.linked_tweets import add_linked_tweets
 
+_READ_LINE = Markup('<p class="read-line">{}</p>')
 _THREAD_LINK = Markup('<a class="rest" href="/t/{}">{}</a>')
 
 
-def render_conversations(feed: FeedPage | GroupFeedPage, *, viewer_id: int | None) -> Markup:
-    """Renders a response of `GET /feed?view=conversations`."""
+def entry_id_of(tweet: Tweet) -> int:
+    return int(tweet.get("entry_id", tweet["id"]))
+
+
+def count_unread(feed: FeedPage, read_id: int) -> int:
+    """Counts the leading conversations that have an entry newer than `read_id`."""
+    entry_ids = {tweet["id"]: entry_id_of(tweet) for tweet in feed["tweets"]}
+    for index, conversation in enumerate(feed["conversations"]):
+        if max(entry_ids[id] for id in conversation["tweet_ids"]) <= read_id:
+            return index
+    return len(feed["conversations"])
+
+
+def render_conversations(
+    feed: FeedPage | GroupFeedPage, *, viewer_id: int | None, read_line_index: int | None = None
+) -> Markup:
+    """Renders a response of `GET /feed?view=conversations`.
+
+    `read_line_index` is the first conversation that the viewer has read before.
+    """
     tweets = {tweet["id"]: tweet for tweet in feed["tweets"]}
     add_linked_tweets(feed["tweets"])
     names = find_parent_authors(feed["tweets"])
@@ -26,6 +45,8 @@ def render_conversations(feed: FeedPage | GroupFeedPage, *, viewer_id: int | Non
         _render_conversation(conversation, tweets, names, card, label)
         for conversation in feed["conversations"]
     ]
+    if read_line_index is not None:
+        blocks.insert(read_line_index, _READ_LINE.format(_("You have read up to here")))
     return Markup("".join(blocks))  # noqa: S704 the cards are already escaped
 
 

@@ -1,5 +1,6 @@
 """Uploads the files of forms. A redisplayed form refers to the uploads by their ids."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 from typing import Any
@@ -65,12 +66,12 @@ def list_attachments(form: QueryDict) -> list[Json]:
     return attachments
 
 
-def upload_files(request: Request) -> UploadedFiles:
-    """Uploads the form's files. If an upload fails, the other files are still tried."""
+def upload_files(request: Request, files: Sequence[Any] = ()) -> UploadedFiles:
+    """Uploads `files`, or else the form's. If an upload fails, the other files are still tried."""
+    files = files or [request.FILES.get(f"file_{number}") for number in _FILE_FIELD_NUMBERS]
     attachments: list[Json] = []
     errors: list[ServiceError] = []
-    for number in _FILE_FIELD_NUMBERS:
-        file = request.FILES.get(f"file_{number}")
+    for number, file in enumerate(files, 1):
         if file is None:
             continue
         alt = _clean(request.POST.get(f"alt_{number}", ""))

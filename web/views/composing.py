@@ -1,7 +1,6 @@
 """The views for writing a new tweet."""
 
 from functools import partial
-from hashlib import sha256
 from typing import Any
 
 from django.conf import settings
@@ -20,7 +19,7 @@ from operations.json_types import Tweet
 from tweets import operations as tweets
 from web.display.cards import render_card
 from web.display.linked_tweets import add_linked_tweets
-from web.emoji_names import search_emoji
+from web.emoji_names import COMMON_EMOJI, name_common_emoji, search_emoji
 from web.forms import languages, recipients, uploading
 from web.forms.composer import FORM_FIELDS
 from web.forms.composer_form import (
@@ -31,6 +30,7 @@ from web.forms.composer_form import (
     read_destination,
     read_post,
     resubmission_context,
+    separate_autosave,
 )
 from web.forms.unsent import LOST_FILES_FIELD, form_page
 from web.lookups import fetch_mentioned, search_recipients
@@ -57,11 +57,8 @@ def compose(request: Request) -> HttpResponse:
     else:
         context = form_context(request, request.GET, defaults=defaults, may_be_gone=False)
         context["is_refused"] = bool(context["refusal"])
-        # A form that a link has prefilled gets its own autosave key. Otherwise it would overwrite
-        # the text and audience that were autosaved on the home page.
         if request.GET.keys() & FORM_FIELDS:
-            digest = sha256(request.GET.urlencode().encode()).hexdigest()[:12]
-            context |= {"autosave": f"link-{digest}", "is_stored": True}
+            context |= separate_autosave(request.GET.urlencode())
     template = "compose_dialog.html" if is_partial(request) else "compose.html"
     response = render_page(request, template, **context)
     remember_defaults(response, defaults)
@@ -106,7 +103,14 @@ def resolve_recipients(request: Request) -> HttpResponse:
 
 @signed_in
 def autocomplete(request: Request) -> HttpResponse:
-    """Suggests people for `@al`, hashtags for `#sn`, and emoji for `:thumbs`."""
+    """Suggests people for `@al`, hashtags for `#sn`, and emoji for `:thumbs`.
+
+    The emoji button asks with `emoji` instead of `text`, and gets more of them.
+    """
+    if "emoji" in request.GET:
+        name = request.GET["emoji"].strip()
+        emoji = search_emoji(name, limit=len(COMMON_EMOJI)) if name else name_common_emoji()
+        return render_page(request, "options.html", emoji=emoji)
     text = request.GET.get("text", "")
     sign, name = text[:1], text[1:]
     return render_page(

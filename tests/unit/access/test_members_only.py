@@ -39,7 +39,7 @@ OPEN_ROUTES = """
 /auth/edit /auth/password/new /terms /privacy-policy /login/code /login/passkey
 /reclaim /login/sso /login/sso/back /login/sso/account /login/sso/link /login/sso/out /unsubscribe
 /about/site.css /about/images/<kind>-<digest>.png /favicon.ico /robots.txt /help /help/<topic>
-/sw.js /avatars/<user_id>.svg /avatars/<user_id>.png /avatars/<user_id>/banner.png /your-data
+/sw.js /avatars/<colour>-<initials>.png /avatars/<user_id>/banner.png /your-data
 /jsi18n/<code>.js /answer
 
 /site /docs /schema /health /ready

@@ -8,6 +8,7 @@ import pytest
 from django.test import Client
 
 from accounts.models import User
+from common.default_avatars import default_avatar_path
 from tests.support.fixture_types import Rates
 from tests.support.visitors.third_party import AppClient, app_of, authorize_url, check, register_app
 from tests.unit.mastodon_api.logging_in import PKCE, VERIFIER, allow, ask_for_token, works
@@ -137,7 +138,7 @@ def test_userinfo_names_the_user_but_no_email_address(alice: User, guest: AppCli
         "name": "",
         "preferred_username": "alice",
         "profile": "http://testserver/@alice",
-        "picture": f"http://testserver/avatars/{alice.id}.png",
+        "picture": "http://testserver" + default_avatar_path(alice.id, "alice"),
     }
 
 

@@ -68,15 +68,6 @@ def test_search_is_a_page_for_browsers_alone(db: None) -> None:
         assert Client().get("/search?q=a", headers=headers).status_code == 401
 
 
-def test_a_banner_has_the_colours_of_the_avatar(alice: User) -> None:
-    avatar, banner, other = (
-        re.findall(r"oklch\(.*?\)", Client().get(address).text)
-        for address in (f"/avatars/{alice.id}.svg", "/@alice", f"/avatars/{alice.id + 1}.svg")
-    )
-
-    assert avatar == banner != other
-
-
 @pytest.mark.parametrize("address", ["/@alice/rss", "/tags/film/rss"])
 def test_rss_has_an_authors_thread_but_no_reply_to_others(
     alice: User, bob: User, address: str

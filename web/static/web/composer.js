@@ -63,7 +63,7 @@ function saveForm(form, key) {
 
 function showPostedTweet(form, xhr) {
   const [card, url] = [xhr.responseText, xhr.getResponseHeader("X-Posted")];
-  if (location.pathname === "/compose") return location.assign(url); // this page has only the form
+  if (/^\/(compose|share)/.test(location.pathname)) return location.assign(url); // this page has only the form
   if (form.elements.reply) import("./new_replies.js").then(({ showOwnReply }) => showOwnReply(card), () => {});
   if (url.startsWith("/messages/")) return toast(gettext("Sent"), { link: url, label: gettext("Open the chat") });
   if (!form.elements.reply && document.querySelector("[data-live]")?.dataset.live === "home") {
@@ -76,7 +76,7 @@ function showPostedTweet(form, xhr) {
 
 // Of the draft's buttons, only "Save draft" stays on the page.
 function leaveDraft(url) {
-  if (/^\/(compose|drafts)/.test(location.pathname)) location.replace(url);
+  if (/^\/(compose|share|drafts)/.test(location.pathname)) location.replace(url);
   else if (url === "/drafts") toast(gettext("Draft saved"), { link: url, label: gettext("View") });
   else location.assign(url);
 }
@@ -102,7 +102,8 @@ function updateCounter(form) {
   const textarea = form.elements.content;
   const counter = form.querySelector(".counter");
   const numRemaining = isMessage(form) ? textarea.dataset.messageLength - [...textarea.value.trim()].length : textarea.dataset.length - measure(textarea.value);
-  counter.textContent = String(numRemaining);
+  counter.textContent = numRemaining;
+  counter.classList.toggle("far", numRemaining > 50);
   counter.classList.toggle("over", numRemaining < 0);
   form.querySelector("button:not([type])").disabled = numRemaining < 0 || isEmpty(form) || textarea.readOnly;
 }
@@ -255,6 +256,7 @@ function watchAudience(form) {
 
 // The poll and warning buttons toggle their fields, but never hide a field that has text.
 function startTools(form) {
+  form.querySelector(".emoji-tool").addEventListener("click", () => import("./emoji.js").then(({ toggleEmoji }) => toggleEmoji(form), () => {}));
   for (const tool of form.querySelectorAll("[data-shows]")) {
     tool.addEventListener("click", (event) => {
       const field = form.elements[tool.dataset.shows];

@@ -9,12 +9,12 @@ from django.contrib.staticfiles import finders
 from django.http import HttpResponse
 from django.utils.translation import gettext as _
 
+from common.default_avatars import default_avatar_path
 from common.errors import NotFound
 from hydration.shapes import Json
 from hydration.shapes.tweets import TWEET_EXAMPLE
 from hydration.shapes.users import AUTHOR_EXAMPLE, RELATION_EXAMPLE, USER_EXAMPLE
 from operations.json_types import Tweet
-from web.display.avatars import drawn_avatar_of
 from web.display.cards import render_cards
 from web.forms.composer import composer_context
 from web.pages.decorators import page
@@ -37,7 +37,7 @@ def design(request: Request) -> HttpResponse:
         colours=_find_in_stylesheet("design.css", r"^\.swatch\.([\w-]+)"),
         icons=_find_in_stylesheet("icons.css", r"^\.i\.(\w+)"),
         sample_visitor=_SAMPLE_VISITOR,
-        own_avatar_url=drawn_avatar_of(_SAMPLE_VISITOR.id),
+        own_avatar_url=default_avatar_path(_SAMPLE_VISITOR.id, _SAMPLE_VISITOR.username),
         person=_SAMPLE_USER,
         **composer_context(request),
     )

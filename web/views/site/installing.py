@@ -15,6 +15,17 @@ from common.site.profile import DEFAULT_ACCENT
 
 # Each icon's name, size in pixels and purpose. A launcher may crop a "maskable" icon.
 _ICONS = (("192", 192, "any"), ("512", 512, "any"), ("maskable", 512, "maskable"))
+_SHARE_TARGET = {
+    "action": "/share",
+    "method": "POST",
+    "enctype": "multipart/form-data",
+    "params": {
+        "title": "title",
+        "text": "text",
+        "url": "url",
+        "files": [{"name": "files", "accept": ["image/*"]}],
+    },
+}
 
 
 def manifest(request: HttpRequest) -> HttpResponse:
@@ -38,6 +49,7 @@ def manifest(request: HttpRequest) -> HttpResponse:
         "background_color": "#ffffff",
         "theme_color": derive_palette(profile.accent or DEFAULT_ACCENT, LIGHT).accent,
         "icons": icons,
+        "share_target": _SHARE_TARGET,
     }
     return JsonResponse(
         content,

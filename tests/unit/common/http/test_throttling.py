@@ -101,7 +101,7 @@ def test_all_requests_of_an_address_are_counted_together(
 
 @pytest.mark.parametrize(
     ("path", "status"),
-    [("/static/web/icon.svg", 200), ("/media/files/1-a.jpg", 404), ("/avatars/1.svg", 200)],
+    [("/static/web/icon.svg", 200), ("/media/files/1-a.jpg", 404), ("/avatars/b04a4a-A.png", 200)],
 )
 def test_files_have_a_larger_limit_of_their_own(
     api: APIClient, db: None, rates: Rates, path: str, status: int

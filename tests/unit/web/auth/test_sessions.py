@@ -16,12 +16,12 @@ from pytest_django import DjangoAssertNumQueries, Settings
 
 from accounts import services
 from accounts.models import SpentRefresh, User
+from common.default_avatars import default_avatar_path
 from common.http.revocation import revocations
 from tests.support.channels import outage_of
 from tests.support.factories import PASSWORD, TweetFactory
 from tests.support.visitors.uploading import AFTER_FILE, BEFORE_FILE, CONTENT_TYPE
 from tests.unit.web.conftest import Visit
-from web.display.avatars import drawn_avatar_of
 from web.models import Session
 from web.visitors import SESSION_LIFETIME, prune_sessions, read_tokens
 
@@ -241,4 +241,6 @@ def test_the_own_avatar_is_shown_after_the_session_ended_elsewhere(
         visit(alice).post("/settings/sessions")
     revocations.reset()
 
-    assert client.get("/avatars/me")["Location"] == drawn_avatar_of(alice.id)
+    assert client.get("/avatars/me")["Location"] == default_avatar_path(
+        alice.id, alice.display_name
+    )

@@ -2,20 +2,19 @@
 
 from html import unescape
 from typing import Any
-from zlib import crc32
 
 import pytest
 from django.test import Client
 
 from accounts.models import User
 from accounts.services import update_profile
+from common.default_avatars import default_avatar_path
 from grpc_services.clients.tweets import Tweet
 from tests.support.features.uploads import make_image
 from tests.support.fixture_types import Drain
 from tests.unit.web.conftest import Visit
 from tests.unit.web.test_sharing import read_preview
 from tweets.services import post_tweet
-from web.display import avatars
 
 
 def post(user: User, **options: Any) -> Tweet:
@@ -49,7 +48,7 @@ def test_other_sites_get_only_open_pictures(alice: User, hiding: dict[str, Any])
 
 
 def test_a_picture_replaces_the_drawn_avatar(alice: User, visit: Visit, drain: Drain) -> None:
-    client, drawn = visit(alice), avatars.drawn_avatar_of(alice.id)
+    client, drawn = visit(alice), default_avatar_path(alice.id, "alice")
     post(alice)
     assert client.get("/avatars/me")["Location"] == drawn
 
@@ -58,7 +57,3 @@ def test_a_picture_replaces_the_drawn_avatar(alice: User, visit: Visit, drain: D
 
     assert drawn not in client.get("/@alice").text
     assert read_preview(client, "/@alice")["image"].endswith(client.get("/avatars/me")["Location"])
-
-
-def test_a_new_drawing_needs_a_new_version() -> None:
-    assert (avatars.DRAWING_VERSION, crc32(avatars.draw_avatar(1).encode())) == (2, 3122175516)
