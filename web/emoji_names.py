@@ -49,8 +49,8 @@ def search_emoji(prefix: str, *, limit: int) -> dict[str, str]:
 
 def name_common_emoji() -> dict[str, str]:
     """Maps each of `COMMON_EMOJI` to its name in the page's language, or else in English."""
-    names = [*_list_names(current_language().partition("-")[0]), *_list_names(ENGLISH)]
-    text_by_emoji = {name.emoji: name.text for name in reversed(names)}
+    names = [*_list_names(ENGLISH), *_list_names(current_language().partition("-")[0])]
+    text_by_emoji = {name.emoji: name.text for name in names}  # the longest name comes last
     return {character: text_by_emoji[character] for character in COMMON_EMOJI}
 
 

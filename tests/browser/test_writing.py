@@ -198,7 +198,8 @@ def test_the_composer_is_one_line_until_it_is_used(
     text.blur()
 
     tools = form.locator(".tool:visible")
-    expect(tools).to_have_count(7 if has_scripts else 6)
+    has_emoji_tool = has_scripts and width > PHONE["width"]
+    expect(tools).to_have_count((7 if has_scripts else 6) + has_emoji_tool)
     assert len({tool.bounding_box()["y"] for tool in tools.all()}) == 1
     form.get_by_role("button", name="Post").click()
     expect(page.locator("article.tweet", has_text="Hello").first).to_be_visible()

@@ -110,6 +110,7 @@ def fill(route: str, values: dict[str, str]) -> str:
         "id": values["user_id" if "/accounts/" in route else "tweet_id"],
         "app_label": "accounts",
         "code": "en",
+        "colour": "b04a4a",
         "kind": "icon",
         "topic": "who-sees-what",
     }
