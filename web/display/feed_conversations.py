@@ -46,7 +46,7 @@ def render_conversations(
         for conversation in feed["conversations"]
     ]
     if read_line_index is not None:
-        blocks.insert(read_line_index, _READ_LINE.format(_("You have read up to here")))
+        blocks.insert(read_line_index, _READ_LINE.format(_("You stopped here last time")))
     return Markup("".join(blocks))  # noqa: S704 the cards are already escaped
 
 
