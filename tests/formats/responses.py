@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from common.default_avatars import choose_colour
 from deploy.local.conditions import wait_until
 from tests.formats.app_responses import correct_notifications, correct_statuses
 from tests.formats.people import Site, is_app
@@ -18,6 +19,8 @@ _POLL_SEARCH_PATH = "/search?q=kaffee"
 # In format 4, the Mastodon API's edit history showed the newest alt text in every version.
 _FIRST_DESCRIPTION = (".body[0].media_attachments[0].description", "A stork", "A crane")
 _FILE_URL = re.compile(r"/media/files/(?P<id>[0-9]+)-(?P<day>[0-9]+-)?[\w-]+\.\w+$")
+# Up to format 7, the URL of a default avatar had the user's id.
+_AVATAR_URL = re.compile(r"(?P<folder>.*/avatars/)(?P<user_id>[0-9]+)\.png")
 _APP_TIMELINE = re.compile(r"/api/v1/timelines/(home|list)")
 # Up to format 6, a quote's content in the Mastodon API did not begin with this line.
 _QUOTE_LINE = re.compile(r'^<p class="quote-inline">RE: <a [^>]+>[^<]+</a></p>')
@@ -109,6 +112,8 @@ def _compare(old: Any, new: Any, path: str = "") -> Iterator[tuple[str, Any, Any
 def _is_correction(path: str, old: Any, new: Any) -> bool:
     if path.endswith(".history"):  # up to format 6, a hashtag had at most today's numbers
         return len(old) <= 1 and len(new) == 7
+    if avatar := _AVATAR_URL.fullmatch(str(old)):
+        return str(new).startswith(f"{avatar['folder']}{choose_colour(avatar['user_id'])}-")
     if path.endswith(".content"):
         return old == _QUOTE_LINE.sub("", str(new))
     return (path, old, new) == _FIRST_DESCRIPTION
