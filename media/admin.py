@@ -21,7 +21,7 @@ from grpc_services.clients import enforcement, moderation
 from grpc_services.domain.audiences import facts_of
 from grpc_services.domain.staff_content import ContentAdmin
 from media import names, permissions, views
-from media.models import LINK_PURPOSE, Media, State, held_by
+from media.models import NO_OWNER, Media, State, held_by
 from media.services import bans
 
 _STATE_LABELS = {
@@ -85,10 +85,8 @@ class MediaAdmin(ContentAdmin):
         return format_admin_time(created_at(media.id))
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[Media]:
-        """Leaves out the images of link previews, which staff remove in the list of tweets."""
-        return (
-            Media.objects.exclude(state=State.REMOVED).exclude(purpose=LINK_PURPOSE).order_by("-id")
-        )
+        """Leaves out shared images. Staff remove a preview from its tweet, and emoji by a rule."""
+        return Media.objects.exclude(state=State.REMOVED).exclude(user_id=NO_OWNER).order_by("-id")
 
     def get_search_results(
         self, request: HttpRequest, queryset: QuerySet[Media], search_term: str

@@ -1,6 +1,6 @@
 """Each upload has a `Media` row. Its files are in the storage, under keys that no client sees.
 
-The image of a link preview is such a row, too.
+The image of a link preview or of a custom emoji is such a row, too.
 """
 
 import secrets
@@ -13,6 +13,8 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 # The purpose and the owner of a link preview's image. Such an image does not count towards any
 # user's quota.
 LINK_PURPOSE, NO_OWNER = "link", 0
+# The image of a custom emoji has no owner either. Its `idempotency_key` is the emoji's key.
+EMOJI_PURPOSE = "emoji"
 
 # The admin shows these.
 _KIND_LABELS = {
@@ -46,12 +48,13 @@ class Media(models.Model):
     id = models.BigIntegerField(gettext_lazy("Id"), primary_key=True)
     # not a foreign key, as users belong to another service
     user_id = models.BigIntegerField(gettext_lazy("User id"))
-    purpose = models.CharField(max_length=16)  # tweet, avatar, header or link
+    purpose = models.CharField(max_length=16)  # tweet, avatar, header, link or emoji
     state = models.CharField(gettext_lazy("State"), max_length=16, choices=State)
     error = models.TextField(default="")  # why processing failed; shown to the owner
     is_hidden = models.BooleanField(gettext_lazy("Owner is suspended"), default=False)
     # It came with a remote post or its link, and counts towards `FEDERATION_MEDIA_GB`.
     is_remote = models.BooleanField(default=False, db_default=False)
+    host = models.TextField(default="", db_default="")  # only of an emoji: the server that uses it
 
     # Tweets and profiles keep a copy of these fields (`Attachment`). Each change increments the
     # version.
@@ -127,6 +130,7 @@ class Media(models.Model):
             # finds uploads that were reused in a newer tweet: see `release_from_tweets`
             models.Index(fields=("user_id", "holder_id", "id"), name="media_by_use"),
             models.Index(fields=("id",), condition=Q(is_remote=True), name="media_remote"),
+            models.Index(fields=("host",), condition=Q(purpose=EMOJI_PURPOSE), name="media_emoji"),
         )
 
     def __str__(self) -> str:

@@ -8,6 +8,7 @@ from common.errors import Invalid
 from common.limits.media import MAX_ALT_LENGTH, MAX_IMAGE_BYTES
 from common.storage import uploads
 from grpc_services.clients import (
+    emojis,
     enforcement,
     imports,
     media,
@@ -20,11 +21,15 @@ from grpc_services.clients.remote_images import UploadResult, WantedImage
 from grpc_services.clients.remote_people import MAX_AVATAR_BYTES, require_remote
 from grpc_services.domain.constants import StoredVisibility
 from grpc_services.own_data import serve_own_data
-from grpc_services.requests import check_option, check_size
+from grpc_services.requests import check_no_nul, check_option, check_size
 from media import selectors
 from media.models import State
 from media.services import bans, claims, evicting, importing, logos, remote_uploads
+from media.services import emojis as emoji_images
 
+emojis.evict_some.implement(emoji_images.evict_some)
+emojis.renew.implement(emoji_images.renew)
+emojis.set_hidden.implement(emoji_images.set_hidden)
 media.render_logo.implement(logos.render_logo)
 own_data.get_file_keys.implement(selectors.find_file_keys)
 remote_images.evict_some.implement(evicting.evict_of_users)
@@ -97,6 +102,15 @@ def upload_image(wanted_image: WantedImage, image: bytes = b"", *, user_id: int)
     if result.media_id and any(wanted_image.focus):
         remote_uploads.set_focus(result.media_id, *wanted_image.focus)
     return result
+
+
+@emojis.upload.implement
+def upload_emoji(image: bytes, *, key: str, host: str) -> None:
+    check_size("image", image, emojis.MAX_IMAGE_BYTES)
+    check_no_nul("host", [host])
+    if not emojis.KEY.fullmatch(key):
+        raise Invalid("key: must be 32 hexadecimal digits")
+    emoji_images.upload(image, key=key, host=host)
 
 
 def _check_focus(x: float, y: float) -> None:

@@ -10,7 +10,7 @@ from common import file_urls
 from common.database.index_order import by_index
 from common.database.queries import find_row
 from common.errors import no_such
-from grpc_services.clients import accounts, tweets
+from grpc_services.clients import accounts, emojis, tweets
 from grpc_services.clients.media import Attachment
 from grpc_services.clients.own_data import Row, serialize_attachment
 from grpc_services.clients.versions import get_earlier_media
@@ -18,7 +18,7 @@ from grpc_services.domain.audiences import UNRESTRICTED
 from grpc_services.domain.link_previews import LinkPreview
 from grpc_services.own_data import Source, per_row
 from media import names, permissions
-from media.models import LinkUse, Media, State
+from media.models import NO_OWNER, LinkUse, Media, State
 
 
 class Use(NamedTuple):
@@ -40,6 +40,8 @@ def get_own_upload(media_id: int, *, user_id: int) -> Media:
 
 def get_file(name: str) -> tuple[Media, str]:
     """Returns the row and the storage key of a file's name, which is permanent or signed."""
+    if name.startswith(emojis.FILE_PREFIX):
+        return _get_emoji_file(name.removeprefix(emojis.FILE_PREFIX))
     media = find_row(Media, id=names.find_id(name) or 0)
     if media is None:
         raise no_such("file")
@@ -48,6 +50,23 @@ def get_file(name: str) -> tuple[Media, str]:
         key = names.find_signed_key(media, name)
     permissions.load_file.check(knows_name=bool(key), state=media.state, is_hidden=media.is_hidden)
     return media, key or ""
+
+
+def _get_emoji_file(key: str) -> tuple[Media, str]:
+    """An emoji has no signed name, so a members-only site serves none."""
+    media = select_emojis([key]).first() if emojis.KEY.fullmatch(key) else None
+    if media is None:
+        raise no_such("file")
+    is_public = not file_urls.is_private(is_public=True)
+    permissions.load_file.check(knows_name=is_public, state=media.state, is_hidden=media.is_hidden)
+    return media, media.file_key
+
+
+def select_emojis(keys: Collection[str]) -> QuerySet[Media]:
+    """Repeats the condition of the index `media_key_once`, so that SQLite uses it."""
+    return Media.objects.filter(user_id=NO_OWNER, idempotency_key__in=keys).exclude(
+        idempotency_key=""
+    )
 
 
 def _is_private(media: Media) -> bool:

@@ -10,6 +10,11 @@ from typing import Literal, NotRequired, TypedDict
 from grpc_services.domain.constants import ApiNotificationKind, GroupRole
 
 
+class Emoji(TypedDict):
+    shortcode: str
+    url: str
+
+
 class UserSummary(TypedDict):
     """The fields that `Author` and `User` share."""
 
@@ -18,6 +23,7 @@ class UserSummary(TypedDict):
     display_name: str
     locked: bool
     avatar_url: str | None
+    emojis: NotRequired[list[Emoji]]
 
 
 class Author(UserSummary):
@@ -271,6 +277,7 @@ class Tweet(TweetContent):
     # Only a post from another server has these.
     url: NotRequired[str]
     uri: NotRequired[str]
+    emojis: NotRequired[list[Emoji]]
     # Only a logged-in viewer gets these.
     liked: NotRequired[bool]
     reposted: NotRequired[bool]

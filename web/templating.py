@@ -30,7 +30,14 @@ from operations.json_types import Tweet, TweetContent, UserSummary, warning_of
 from web.display import gallery
 from web.display.audiences import PUBLIC_LABEL, UNLISTED_LABEL
 from web.display.avatars import avatar_of, draw_banner, drawn_avatar_of
-from web.display.content import external_link, render_content, render_text, render_unlinked
+from web.display.content import (
+    external_link,
+    render_content,
+    render_name,
+    render_text,
+    render_unlinked,
+    with_emojis,
+)
 from web.display.polls import voters_label
 from web.links import url
 from web.page_languages import is_machine_translated
@@ -108,6 +115,7 @@ def environment(**options: Any) -> Environment:
         "may_be_cut": may_be_cut,
         "module": load_module,
         "muted_label": muted_label,
+        "name": render_name,
         "kind_label": gallery.kind_label,
         "lang": lang_attribute,
         "embeddable_media": gallery.embeddable_media,
@@ -130,6 +138,7 @@ def environment(**options: Any) -> Environment:
         "visual_media": gallery.visual_media,
         "voters_label": voters_label,
         "warning": translated_warning,
+        "with_emojis": with_emojis,
         "unlinked": render_unlinked,
         "url": url,
     }
@@ -251,6 +260,7 @@ def render_preview(tweet: Tweet, max_length: int | None = None) -> SafeString:
     own_text = tweet["content_warning"] or ("" if warning_of(tweet) else tweet["content"])
     text = own_text or preview(tweet)
     html = render_unlinked(truncatechars(text, max_length) if max_length else text)
+    html = conditional_escape(with_emojis(html, tweet))
     if tweet["content_warning"]:
         warning = format_html("<bdi{}>{}</bdi>", lang_attribute(tweet), html)
         return _fill(_("Content warning: %(warning)s"), warning=warning)

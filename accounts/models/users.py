@@ -121,6 +121,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     handle = models.TextField(null=True, blank=True)  # noqa: DJ001
     # a remote person's page on their own server
     url = models.TextField(gettext_lazy("Url"), blank=True, default="", db_default="")
+    # a remote person's custom emoji: see `grpc_services.clients.emojis`
+    emojis = models.TextField(blank=True, default="", db_default="")
     # Null until the user has decided on sharing, then `NOT_SHARING` or the id at which sharing
     # began. Read it through `has_decided_on_sharing`, `is_sharing` and `sharing_start_id`.
     federates_from = models.BigIntegerField(null=True, blank=True)

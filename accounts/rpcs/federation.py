@@ -11,7 +11,7 @@ from accounts.services import moving
 from accounts.services import remote_people as services
 from common.errors import Malformed
 from common.fediverse.handles import is_handle
-from grpc_services.clients import remote_people, sharing
+from grpc_services.clients import emojis, remote_people, sharing
 from grpc_services.clients.remote_people import RelationKind, RemoteProfile
 from grpc_services.domain.constants import (
     MAX_DISPLAY_NAME_LENGTH,
@@ -54,6 +54,7 @@ def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
     check_size("display_name", profile.display_name, MAX_DISPLAY_NAME_LENGTH)
     check_size("bio", profile.bio, MAX_REMOTE_BIO_LENGTH)
     check_size("fields", profile.fields, MAX_PROFILE_FIELDS)
+    emojis.check(profile.emojis)
     check_no_nul("url and bio", (profile.url, profile.bio))
     check_profile(display_name=profile.display_name, bio=profile.bio, fields=profile.fields)
     services.save_user(profile, user_id=user_id, handle=handle)

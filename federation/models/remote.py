@@ -27,6 +27,8 @@ class Actor(models.Model):
     name = models.TextField()
     # the fields of `grpc_services.clients.remote_people.RemoteProfile`, as plain text
     profile = models.JSONField()
+    # the images of the custom emoji in its profile, by short code
+    emoji_urls = models.JSONField(null=True)
     # its own server has suspended it
     is_suspended = models.BooleanField(default=False)
     # its `movedTo`, and the ids of our actors in its `alsoKnownAs`, separated by spaces

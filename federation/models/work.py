@@ -141,10 +141,12 @@ class Refresh(Waiting):
 
 
 class Download(Waiting):
-    """A request to fetch the missing images of an actor's post."""
+    """A request to fetch the missing images of an actor's post, or some custom emoji."""
 
     actor = models.ForeignKey(Actor, models.CASCADE, related_name="downloads")
+    # 0 in a request for emoji
     tweet_id = models.BigIntegerField(db_index=True)
+    emoji_urls = models.JSONField(null=True)
 
 
 class Lookup(Waiting):

@@ -14,7 +14,7 @@ from common.text.cutting import cut
 from common.text.invisible import is_invisible, to_line
 from common.times import to_ms
 from federation.errors import Dropped
-from federation.protocol import polls, quotes, texts, uris
+from federation.protocol import emojis, polls, quotes, texts, uris
 from federation.protocol.attachments import find_recording, read_attachment, read_embeds
 from federation.protocol.properties import (
     get_flag,
@@ -74,6 +74,7 @@ class Post(NamedTuple):
     files: Sequence[tuple[str, str, bool]]  # the fields of `RemoteFile`
     parent_uri: str
     poll: str = ""  # see `polls.read_poll`
+    emojis: Sequence[tuple[str, str]] = ()  # a short code, and its image's URL
     quote_uri: str = ""
     stamp_uri: str = ""
     quoters: Sequence[str] = ()  # the actors and collections that may quote it; empty for everybody
@@ -152,6 +153,7 @@ def read_post(document: Json, activity: Json | None = None) -> Post:
         files=files,
         parent_uri=get_uri(document, "inReplyTo"),
         poll=poll,
+        emojis=tuple(emojis.read_used(document, warning, text, poll).items()),
         **_read_quoting(document, activity, author_uri),
     )
 

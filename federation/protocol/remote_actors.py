@@ -1,7 +1,7 @@
 """Reads the documents of remote actors. Their HTML becomes plain text here."""
 
 from collections.abc import Iterator
-from itertools import islice
+from itertools import chain, islice
 from typing import NamedTuple
 
 from common.fediverse.ids import MEDIA_TYPES
@@ -9,7 +9,7 @@ from common.text.cutting import cut
 from common.text.invisible import to_line
 from common.text.storable import storable
 from federation.errors import Dropped
-from federation.protocol import signatures, uris
+from federation.protocol import emojis, signatures, uris
 from federation.protocol.properties import (
     get_flag,
     get_object,
@@ -40,6 +40,7 @@ class ActorDocument(NamedTuple):
     followers_uri: str
     name: str
     profile: RemoteProfile
+    emoji_urls: dict[str, str]  # by short code
     avatar_url: str
     is_suspended: bool
     alias_uris: list[str]  # the actors that may move their followers to it
@@ -54,6 +55,8 @@ def read_actor(document: Json) -> ActorDocument:
     inbox, own_inbox = _read_inboxes(document, host)
     if not type or not host or not inbox:
         raise Dropped("bad_actor")
+    profile = _read_profile(document, uri, is_bot=type in ("Service", "Application"))
+    texts = (profile.display_name, profile.bio, *chain.from_iterable(profile.fields))
     return ActorDocument(
         uri=uri,
         inbox=inbox,
@@ -61,7 +64,8 @@ def read_actor(document: Json) -> ActorDocument:
         is_group=type == "Group",
         followers_uri=get_uri(document, "followers"),
         name=as_line(get_text(document, "preferredUsername"), _MAX_NAME_LENGTH),
-        profile=_read_profile(document, uri, is_bot=type in ("Service", "Application")),
+        profile=profile,
+        emoji_urls=emojis.read_used(document, *texts),
         avatar_url=get_uri(get_object(document, "icon"), "url") or get_uri(document, "icon"),
         is_suspended=get_flag(document, "suspended"),
         alias_uris=[get_text(alias, "id") for alias in list_objects(document, "alsoKnownAs")],
@@ -110,12 +114,13 @@ def _read_profile(document: Json, uri: str, *, is_bot: bool) -> RemoteProfile:
 
 
 def _read_display_name(document: Json) -> str:
-    """Leaves out the codes of custom emojis, whose pictures the site does not show."""
-    name = get_prose(document, "name")[:_MAX_NAME_WITH_CODES_LENGTH]
-    for tag in list_objects(document, "tag"):
-        if get_type(tag, ["Emoji"]) and (code := get_text(tag, "name").strip(":")):
-            name = name.replace(f":{code}:", " ")
-    return from_name(name, constants.MAX_DISPLAY_NAME_LENGTH)
+    """Leaves out the codes of unusable emoji, and the last ones of a name that is too long."""
+    name = from_name(get_prose(document, "name"), _MAX_NAME_WITH_CODES_LENGTH)
+    urls = emojis.read_tags(document)
+    for code in sorted(urls, key=lambda code: (bool(urls[code]), -name.rfind(f":{code}:"))):
+        if not urls[code] or len(name) > constants.MAX_DISPLAY_NAME_LENGTH:
+            name = emojis.remove_codes(name, [code])
+    return as_line(name, constants.MAX_DISPLAY_NAME_LENGTH)
 
 
 def _read_fields(document: Json) -> Iterator[ProfileField]:

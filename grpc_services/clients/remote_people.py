@@ -26,6 +26,7 @@ class RemoteProfile(NamedTuple):
     fields: tuple[accounts.ProfileField, ...]
     locked: bool
     bot: bool
+    emojis: str = ""  # as `emojis.dump` writes them
 
 
 def make_placeholder(user_id: int, url: str) -> str:

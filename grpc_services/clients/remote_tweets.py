@@ -52,6 +52,7 @@ class RemotePost(NamedTuple):
     language: str = ""
     without_preview: bool = False
     poll: str = ""  # as `polls.dump` writes it
+    emojis: str = ""  # as `emojis.dump` writes them
     quote_url: str = ""  # set in every quote, even if the quoted post is unknown
     quoted_id: int = 0
     consent: Consent = ""

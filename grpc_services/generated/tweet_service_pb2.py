@@ -24,7 +24,7 @@ _sym_db = _symbol_database.Default()
 
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n+grpc_services/generated/tweet_service.proto\x12\rtweet_service\"\xef\x08\n\x0bTweetStruct\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0f\n\x07user_id\x18\x02 \x01(\t\x12\x0f\n\x07\x63ontent\x18\x03 \x01(\t\x12\x11\n\tparent_id\x18\x04 \x01(\t\x12\x16\n\x0eparent_deleted\x18\x05 \x01(\x08\x12\x11\n\tnum_likes\x18\x06 \x01(\x03\x12\x13\n\x0bnum_replies\x18\x07 \x01(\x03\x12\x13\n\x0bnum_reposts\x18\x08 \x01(\x03\x12\x15\n\rcreated_at_ms\x18\t \x01(\x03\x12\x10\n\x08\x65ntry_id\x18\n \x01(\t\x12\x16\n\x0ereposted_by_id\x18\x0b \x01(\t\x12\x12\n\x05liked\x18\x0c \x01(\x08H\x00\x88\x01\x01\x12\x15\n\x08reposted\x18\r \x01(\x08H\x01\x88\x01\x01\x12\x17\n\nbookmarked\x18\x0e \x01(\x08H\x02\x88\x01\x01\x12\x13\n\x06pinned\x18\x0f \x01(\x08H\x03\x88\x01\x01\x12\x12\n\x05muted\x18\x10 \x01(\x08H\x04\x88\x01\x01\x12\x12\n\nvisibility\x18\x11 \x01(\t\x12\x16\n\x0eparent_user_id\x18\x12 \x01(\t\x12\x10\n\x08quote_of\x18\x13 \x01(\t\x12\x12\n\nnum_quotes\x18\x14 \x01(\x03\x12\x14\n\x0c\x65\x64ited_at_ms\x18\x15 \x01(\x03\x12\x17\n\x0f\x63ontent_warning\x18\x16 \x01(\t\x12\x11\n\tsensitive\x18\x17 \x01(\x08\x12\x10\n\x08imported\x18K \x01(\x08\x12\x10\n\x08language\x18\x18 \x01(\t\x12/\n\x08\x65ntities\x18\x19 \x01(\x0b\x32\x1d.tweet_service.EntitiesStruct\x12\x0c\n\x04poll\x18< \x01(\t\x12\x0f\n\x07\x63hoices\x18= \x03(\x05\x12\x0f\n\x07root_id\x18\x1a \x01(\t\x12\x15\n\rquote_user_id\x18\x1b \x01(\t\x12\r\n\x05media\x18\x1c \x01(\t\x12\x1a\n\raddressed_ids\x18P \x01(\tH\x05\x88\x01\x01\x12\x17\n\nparent_url\x18Q \x01(\tH\x06\x88\x01\x01\x12\x18\n\x0bparent_name\x18R \x01(\tH\x07\x88\x01\x01\x12\x14\n\x0clink_preview\x18S \x01(\t\x12\x1a\n\x12is_preview_removed\x18T \x01(\x08\x12\x0b\n\x03url\x18U \x01(\t\x12\x0b\n\x03uri\x18V \x01(\t\x12\x19\n\x0creply_policy\x18W \x01(\tH\x08\x88\x01\x01\x12\x19\n\x0cquote_policy\x18X \x01(\tH\t\x88\x01\x01\x12\x16\n\x0equote_detached\x18Y \x01(\x08\x12\x1a\n\x12is_quote_requested\x18_ \x01(\x08\x12\x19\n\x11is_private_repost\x18` \x01(\x08\x12\x10\n\x08group_id\x18\x61 \x01(\t\x12\x1d\n\x15pinned_in_group_at_ms\x18\x62 \x01(\x03\x42\x08\n\x06_likedB\x0b\n\t_repostedB\r\n\x0b_bookmarkedB\t\n\x07_pinnedB\x08\n\x06_mutedB\x10\n\x0e_addressed_idsB\r\n\x0b_parent_urlB\x0e\n\x0c_parent_nameB\x0f\n\r_reply_policyB\x0f\n\r_quote_policy\"\x98\x01\n\x0e\x45ntitiesStruct\x12.\n\x08mentions\x18\x01 \x03(\x0b\x32\x1c.tweet_service.MentionStruct\x12.\n\x08hashtags\x18\x02 \x03(\x0b\x32\x1c.tweet_service.HashtagStruct\x12&\n\x04urls\x18\x03 \x03(\x0b\x32\x18.tweet_service.UrlStruct\"N\n\rMentionStruct\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x10\n\x08username\x18\x02 \x01(\t\x12\r\n\x05start\x18\x03 \x01(\x05\x12\x0b\n\x03\x65nd\x18\x04 \x01(\x05\"8\n\rHashtagStruct\x12\x0b\n\x03tag\x18\x01 \x01(\t\x12\r\n\x05start\x18\x02 \x01(\x05\x12\x0b\n\x03\x65nd\x18\x03 \x01(\x05\"4\n\tUrlStruct\x12\x0b\n\x03url\x18\x01 \x01(\t\x12\r\n\x05start\x18\x02 \x01(\x05\x12\x0b\n\x03\x65nd\x18\x03 \x01(\x05\"4\n\x0cGetTweetsReq\x12\x11\n\ttweet_ids\x18\x01 \x03(\t\x12\x11\n\tviewer_id\x18\x02 \x01(\t\":\n\x0cGetTweetsRes\x12*\n\x06tweets\x18\x01 \x03(\x0b\x32\x1a.tweet_service.TweetStruct\"\x99\x01\n\x12GetAuthorTweetsReq\x12\x12\n\nauthor_ids\x18\x01 \x03(\t\x12\x11\n\tbefore_id\x18\x02 \x01(\t\x12\r\n\x05limit\x18\x03 \x01(\x05\x12\x11\n\tviewer_id\x18\x04 \x01(\t\x12(\n\x04tags\x18\x05 \x03(\x0b\x32\x1a.tweet_service.FollowedTag\x12\x10\n\x08ids_only\x18\x06 \x01(\x08\",\n\x0b\x46ollowedTag\x12\x0b\n\x03tag\x18\x01 \x01(\t\x12\x10\n\x08\x61\x66ter_id\x18\x02 \x01(\t\"<\n\x0b\x45ntryStruct\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0f\n\x07user_id\x18\x02 \x01(\t\x12\x10\n\x08tweet_id\x18\x03 \x01(\t\"N\n\x12GetAuthorTweetsRes\x12+\n\x07\x65ntries\x18\x01 \x03(\x0b\x32\x1a.tweet_service.EntryStruct\x12\x0b\n\x03ids\x18\x02 \x03(\x06\"0\n\rListTweetsReq\x12\x10\n\x08\x61\x66ter_id\x18\x01 \x01(\t\x12\r\n\x05limit\x18\x02 \x01(\x05\";\n\rListTweetsRes\x12*\n\x06tweets\x18\x01 \x03(\x0b\x32\x1a.tweet_service.TweetStruct2\x80\x02\n\x05Tweet\x12J\n\tGetTweets\x12\x1b.tweet_service.GetTweetsReq\x1a\x1b.tweet_service.GetTweetsRes\"\x03\x90\x02\x01\x12\\\n\x0fGetAuthorTweets\x12!.tweet_service.GetAuthorTweetsReq\x1a!.tweet_service.GetAuthorTweetsRes\"\x03\x90\x02\x01\x12M\n\nListTweets\x12\x1c.tweet_service.ListTweetsReq\x1a\x1c.tweet_service.ListTweetsRes\"\x03\x90\x02\x01\x62\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n+grpc_services/generated/tweet_service.proto\x12\rtweet_service\"\xff\x08\n\x0bTweetStruct\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0f\n\x07user_id\x18\x02 \x01(\t\x12\x0f\n\x07\x63ontent\x18\x03 \x01(\t\x12\x11\n\tparent_id\x18\x04 \x01(\t\x12\x16\n\x0eparent_deleted\x18\x05 \x01(\x08\x12\x11\n\tnum_likes\x18\x06 \x01(\x03\x12\x13\n\x0bnum_replies\x18\x07 \x01(\x03\x12\x13\n\x0bnum_reposts\x18\x08 \x01(\x03\x12\x15\n\rcreated_at_ms\x18\t \x01(\x03\x12\x10\n\x08\x65ntry_id\x18\n \x01(\t\x12\x16\n\x0ereposted_by_id\x18\x0b \x01(\t\x12\x12\n\x05liked\x18\x0c \x01(\x08H\x00\x88\x01\x01\x12\x15\n\x08reposted\x18\r \x01(\x08H\x01\x88\x01\x01\x12\x17\n\nbookmarked\x18\x0e \x01(\x08H\x02\x88\x01\x01\x12\x13\n\x06pinned\x18\x0f \x01(\x08H\x03\x88\x01\x01\x12\x12\n\x05muted\x18\x10 \x01(\x08H\x04\x88\x01\x01\x12\x12\n\nvisibility\x18\x11 \x01(\t\x12\x16\n\x0eparent_user_id\x18\x12 \x01(\t\x12\x10\n\x08quote_of\x18\x13 \x01(\t\x12\x12\n\nnum_quotes\x18\x14 \x01(\x03\x12\x14\n\x0c\x65\x64ited_at_ms\x18\x15 \x01(\x03\x12\x17\n\x0f\x63ontent_warning\x18\x16 \x01(\t\x12\x11\n\tsensitive\x18\x17 \x01(\x08\x12\x10\n\x08imported\x18K \x01(\x08\x12\x10\n\x08language\x18\x18 \x01(\t\x12/\n\x08\x65ntities\x18\x19 \x01(\x0b\x32\x1d.tweet_service.EntitiesStruct\x12\x0c\n\x04poll\x18< \x01(\t\x12\x0f\n\x07\x63hoices\x18= \x03(\x05\x12\x0f\n\x07root_id\x18\x1a \x01(\t\x12\x15\n\rquote_user_id\x18\x1b \x01(\t\x12\r\n\x05media\x18\x1c \x01(\t\x12\x1a\n\raddressed_ids\x18P \x01(\tH\x05\x88\x01\x01\x12\x17\n\nparent_url\x18Q \x01(\tH\x06\x88\x01\x01\x12\x18\n\x0bparent_name\x18R \x01(\tH\x07\x88\x01\x01\x12\x14\n\x0clink_preview\x18S \x01(\t\x12\x1a\n\x12is_preview_removed\x18T \x01(\x08\x12\x0b\n\x03url\x18U \x01(\t\x12\x0b\n\x03uri\x18V \x01(\t\x12\x0e\n\x06\x65mojis\x18\x63 \x01(\t\x12\x19\n\x0creply_policy\x18W \x01(\tH\x08\x88\x01\x01\x12\x19\n\x0cquote_policy\x18X \x01(\tH\t\x88\x01\x01\x12\x16\n\x0equote_detached\x18Y \x01(\x08\x12\x1a\n\x12is_quote_requested\x18_ \x01(\x08\x12\x19\n\x11is_private_repost\x18` \x01(\x08\x12\x10\n\x08group_id\x18\x61 \x01(\t\x12\x1d\n\x15pinned_in_group_at_ms\x18\x62 \x01(\x03\x42\x08\n\x06_likedB\x0b\n\t_repostedB\r\n\x0b_bookmarkedB\t\n\x07_pinnedB\x08\n\x06_mutedB\x10\n\x0e_addressed_idsB\r\n\x0b_parent_urlB\x0e\n\x0c_parent_nameB\x0f\n\r_reply_policyB\x0f\n\r_quote_policy\"\x98\x01\n\x0e\x45ntitiesStruct\x12.\n\x08mentions\x18\x01 \x03(\x0b\x32\x1c.tweet_service.MentionStruct\x12.\n\x08hashtags\x18\x02 \x03(\x0b\x32\x1c.tweet_service.HashtagStruct\x12&\n\x04urls\x18\x03 \x03(\x0b\x32\x18.tweet_service.UrlStruct\"N\n\rMentionStruct\x12\x0f\n\x07user_id\x18\x01 \x01(\t\x12\x10\n\x08username\x18\x02 \x01(\t\x12\r\n\x05start\x18\x03 \x01(\x05\x12\x0b\n\x03\x65nd\x18\x04 \x01(\x05\"8\n\rHashtagStruct\x12\x0b\n\x03tag\x18\x01 \x01(\t\x12\r\n\x05start\x18\x02 \x01(\x05\x12\x0b\n\x03\x65nd\x18\x03 \x01(\x05\"4\n\tUrlStruct\x12\x0b\n\x03url\x18\x01 \x01(\t\x12\r\n\x05start\x18\x02 \x01(\x05\x12\x0b\n\x03\x65nd\x18\x03 \x01(\x05\"4\n\x0cGetTweetsReq\x12\x11\n\ttweet_ids\x18\x01 \x03(\t\x12\x11\n\tviewer_id\x18\x02 \x01(\t\":\n\x0cGetTweetsRes\x12*\n\x06tweets\x18\x01 \x03(\x0b\x32\x1a.tweet_service.TweetStruct\"\x99\x01\n\x12GetAuthorTweetsReq\x12\x12\n\nauthor_ids\x18\x01 \x03(\t\x12\x11\n\tbefore_id\x18\x02 \x01(\t\x12\r\n\x05limit\x18\x03 \x01(\x05\x12\x11\n\tviewer_id\x18\x04 \x01(\t\x12(\n\x04tags\x18\x05 \x03(\x0b\x32\x1a.tweet_service.FollowedTag\x12\x10\n\x08ids_only\x18\x06 \x01(\x08\",\n\x0b\x46ollowedTag\x12\x0b\n\x03tag\x18\x01 \x01(\t\x12\x10\n\x08\x61\x66ter_id\x18\x02 \x01(\t\"<\n\x0b\x45ntryStruct\x12\n\n\x02id\x18\x01 \x01(\t\x12\x0f\n\x07user_id\x18\x02 \x01(\t\x12\x10\n\x08tweet_id\x18\x03 \x01(\t\"N\n\x12GetAuthorTweetsRes\x12+\n\x07\x65ntries\x18\x01 \x03(\x0b\x32\x1a.tweet_service.EntryStruct\x12\x0b\n\x03ids\x18\x02 \x03(\x06\"0\n\rListTweetsReq\x12\x10\n\x08\x61\x66ter_id\x18\x01 \x01(\t\x12\r\n\x05limit\x18\x02 \x01(\x05\";\n\rListTweetsRes\x12*\n\x06tweets\x18\x01 \x03(\x0b\x32\x1a.tweet_service.TweetStruct2\x80\x02\n\x05Tweet\x12J\n\tGetTweets\x12\x1b.tweet_service.GetTweetsReq\x1a\x1b.tweet_service.GetTweetsRes\"\x03\x90\x02\x01\x12\\\n\x0fGetAuthorTweets\x12!.tweet_service.GetAuthorTweetsReq\x1a!.tweet_service.GetAuthorTweetsRes\"\x03\x90\x02\x01\x12M\n\nListTweets\x12\x1c.tweet_service.ListTweetsReq\x1a\x1c.tweet_service.ListTweetsRes\"\x03\x90\x02\x01\x62\x06proto3')
 
 _globals = globals()
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, _globals)
@@ -38,31 +38,31 @@ if not _descriptor._USE_C_DESCRIPTORS:
   _globals['_TWEET'].methods_by_name['ListTweets']._loaded_options = None
   _globals['_TWEET'].methods_by_name['ListTweets']._serialized_options = b'\220\002\001'
   _globals['_TWEETSTRUCT']._serialized_start=63
-  _globals['_TWEETSTRUCT']._serialized_end=1198
-  _globals['_ENTITIESSTRUCT']._serialized_start=1201
-  _globals['_ENTITIESSTRUCT']._serialized_end=1353
-  _globals['_MENTIONSTRUCT']._serialized_start=1355
-  _globals['_MENTIONSTRUCT']._serialized_end=1433
-  _globals['_HASHTAGSTRUCT']._serialized_start=1435
-  _globals['_HASHTAGSTRUCT']._serialized_end=1491
-  _globals['_URLSTRUCT']._serialized_start=1493
-  _globals['_URLSTRUCT']._serialized_end=1545
-  _globals['_GETTWEETSREQ']._serialized_start=1547
-  _globals['_GETTWEETSREQ']._serialized_end=1599
-  _globals['_GETTWEETSRES']._serialized_start=1601
-  _globals['_GETTWEETSRES']._serialized_end=1659
-  _globals['_GETAUTHORTWEETSREQ']._serialized_start=1662
-  _globals['_GETAUTHORTWEETSREQ']._serialized_end=1815
-  _globals['_FOLLOWEDTAG']._serialized_start=1817
-  _globals['_FOLLOWEDTAG']._serialized_end=1861
-  _globals['_ENTRYSTRUCT']._serialized_start=1863
-  _globals['_ENTRYSTRUCT']._serialized_end=1923
-  _globals['_GETAUTHORTWEETSRES']._serialized_start=1925
-  _globals['_GETAUTHORTWEETSRES']._serialized_end=2003
-  _globals['_LISTTWEETSREQ']._serialized_start=2005
-  _globals['_LISTTWEETSREQ']._serialized_end=2053
-  _globals['_LISTTWEETSRES']._serialized_start=2055
-  _globals['_LISTTWEETSRES']._serialized_end=2114
-  _globals['_TWEET']._serialized_start=2117
-  _globals['_TWEET']._serialized_end=2373
+  _globals['_TWEETSTRUCT']._serialized_end=1214
+  _globals['_ENTITIESSTRUCT']._serialized_start=1217
+  _globals['_ENTITIESSTRUCT']._serialized_end=1369
+  _globals['_MENTIONSTRUCT']._serialized_start=1371
+  _globals['_MENTIONSTRUCT']._serialized_end=1449
+  _globals['_HASHTAGSTRUCT']._serialized_start=1451
+  _globals['_HASHTAGSTRUCT']._serialized_end=1507
+  _globals['_URLSTRUCT']._serialized_start=1509
+  _globals['_URLSTRUCT']._serialized_end=1561
+  _globals['_GETTWEETSREQ']._serialized_start=1563
+  _globals['_GETTWEETSREQ']._serialized_end=1615
+  _globals['_GETTWEETSRES']._serialized_start=1617
+  _globals['_GETTWEETSRES']._serialized_end=1675
+  _globals['_GETAUTHORTWEETSREQ']._serialized_start=1678
+  _globals['_GETAUTHORTWEETSREQ']._serialized_end=1831
+  _globals['_FOLLOWEDTAG']._serialized_start=1833
+  _globals['_FOLLOWEDTAG']._serialized_end=1877
+  _globals['_ENTRYSTRUCT']._serialized_start=1879
+  _globals['_ENTRYSTRUCT']._serialized_end=1939
+  _globals['_GETAUTHORTWEETSRES']._serialized_start=1941
+  _globals['_GETAUTHORTWEETSRES']._serialized_end=2019
+  _globals['_LISTTWEETSREQ']._serialized_start=2021
+  _globals['_LISTTWEETSREQ']._serialized_end=2069
+  _globals['_LISTTWEETSRES']._serialized_start=2071
+  _globals['_LISTTWEETSRES']._serialized_end=2130
+  _globals['_TWEET']._serialized_start=2133
+  _globals['_TWEET']._serialized_end=2389
 # @@protoc_insertion_point(module_scope)

@@ -60,6 +60,7 @@ class TweetStruct(_message.Message):
     IS_PREVIEW_REMOVED_FIELD_NUMBER: _builtins.int
     URL_FIELD_NUMBER: _builtins.int
     URI_FIELD_NUMBER: _builtins.int
+    EMOJIS_FIELD_NUMBER: _builtins.int
     REPLY_POLICY_FIELD_NUMBER: _builtins.int
     QUOTE_POLICY_FIELD_NUMBER: _builtins.int
     QUOTE_DETACHED_FIELD_NUMBER: _builtins.int
@@ -127,6 +128,8 @@ class TweetStruct(_message.Message):
     url: _builtins.str
     """A remote post's page and id on its own server. Both are empty in a local tweet."""
     uri: _builtins.str
+    emojis: _builtins.str
+    """a remote post's custom emoji: see grpc_services/clients/emojis.py"""
     reply_policy: _builtins.str
     quote_policy: _builtins.str
     quote_detached: _builtins.bool
@@ -186,6 +189,7 @@ class TweetStruct(_message.Message):
         is_preview_removed: _builtins.bool = ...,
         url: _builtins.str = ...,
         uri: _builtins.str = ...,
+        emojis: _builtins.str = ...,
         reply_policy: _builtins.str | None = ...,
         quote_policy: _builtins.str | None = ...,
         quote_detached: _builtins.bool = ...,
@@ -196,7 +200,7 @@ class TweetStruct(_message.Message):
     ) -> None: ...
     _HasFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "entities", b"entities", "liked", b"liked", "muted", b"muted", "parent_name", b"parent_name", "parent_url", b"parent_url", "pinned", b"pinned", "quote_policy", b"quote_policy", "reply_policy", b"reply_policy", "reposted", b"reposted"]  # noqa: Y015
     def HasField(self, field_name: _HasFieldArgType) -> _builtins.bool: ...
-    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "entities", b"entities", "entry_id", b"entry_id", "group_id", b"group_id", "id", b"id", "imported", b"imported", "is_preview_removed", b"is_preview_removed", "is_private_repost", b"is_private_repost", "is_quote_requested", b"is_quote_requested", "language", b"language", "liked", b"liked", "link_preview", b"link_preview", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "pinned_in_group_at_ms", b"pinned_in_group_at_ms", "poll", b"poll", "quote_detached", b"quote_detached", "quote_of", b"quote_of", "quote_policy", b"quote_policy", "quote_user_id", b"quote_user_id", "reply_policy", b"reply_policy", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "uri", b"uri", "url", b"url", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
+    _ClearFieldArgType: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids", "_bookmarked", b"_bookmarked", "_liked", b"_liked", "_muted", b"_muted", "_parent_name", b"_parent_name", "_parent_url", b"_parent_url", "_pinned", b"_pinned", "_quote_policy", b"_quote_policy", "_reply_policy", b"_reply_policy", "_reposted", b"_reposted", "addressed_ids", b"addressed_ids", "bookmarked", b"bookmarked", "choices", b"choices", "content", b"content", "content_warning", b"content_warning", "created_at_ms", b"created_at_ms", "edited_at_ms", b"edited_at_ms", "emojis", b"emojis", "entities", b"entities", "entry_id", b"entry_id", "group_id", b"group_id", "id", b"id", "imported", b"imported", "is_preview_removed", b"is_preview_removed", "is_private_repost", b"is_private_repost", "is_quote_requested", b"is_quote_requested", "language", b"language", "liked", b"liked", "link_preview", b"link_preview", "media", b"media", "muted", b"muted", "num_likes", b"num_likes", "num_quotes", b"num_quotes", "num_replies", b"num_replies", "num_reposts", b"num_reposts", "parent_deleted", b"parent_deleted", "parent_id", b"parent_id", "parent_name", b"parent_name", "parent_url", b"parent_url", "parent_user_id", b"parent_user_id", "pinned", b"pinned", "pinned_in_group_at_ms", b"pinned_in_group_at_ms", "poll", b"poll", "quote_detached", b"quote_detached", "quote_of", b"quote_of", "quote_policy", b"quote_policy", "quote_user_id", b"quote_user_id", "reply_policy", b"reply_policy", "reposted", b"reposted", "reposted_by_id", b"reposted_by_id", "root_id", b"root_id", "sensitive", b"sensitive", "uri", b"uri", "url", b"url", "user_id", b"user_id", "visibility", b"visibility"]  # noqa: Y015
     def ClearField(self, field_name: _ClearFieldArgType) -> None: ...
     _WhichOneofReturnType__addressed_ids: _TypeAlias = _typing.Literal["addressed_ids"]  # noqa: Y015
     _WhichOneofArgType__addressed_ids: _TypeAlias = _typing.Literal["_addressed_ids", b"_addressed_ids"]  # noqa: Y015

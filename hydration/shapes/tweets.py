@@ -32,6 +32,7 @@ from hydration.shapes import Json
 from hydration.shapes.users import (
     AUTHOR,
     AUTHOR_EXAMPLE,
+    EMOJIS,
     IMAGE_URL,
     PATH_HELP,
     SIGNED_IN_HELP,
@@ -217,6 +218,7 @@ _AUTHOR = Kind(serialize_author, AuthorSerializer)
 QUOTED = (
     *FACTS,
     *ORIGIN,
+    EMOJIS,
     Field("poll", Kind(None, PollSerializer), None, is_nullable=True),
     Field(
         "author",
@@ -285,6 +287,8 @@ class TweetSerializer(ShapeSerializer):
 
 def serialize_facts(tweet: Tweet) -> Json:
     facts = serialize_shape((*FACTS, *ORIGIN) if tweet.url else FACTS, tweet)
+    if tweet.emojis:
+        facts |= serialize_shape([EMOJIS], tweet)
     if tweet.media and tweet.visibility in UNRESTRICTED:
         facts["media"] = [attachment.serialize(is_public=True) for attachment in tweet.media]
     return facts

@@ -6,6 +6,7 @@ from rest_framework import serializers
 
 from common import file_urls
 from common.times import format_time
+from grpc_services.clients import emojis
 from grpc_services.clients.accounts import Relation, User
 from grpc_services.domain.constants import EVERYONE, POLICY_CHOICES
 from hydration.fields import (
@@ -44,6 +45,19 @@ class ProfileFieldSerializer(ShapeSerializer):
     shape = PROFILE_FIELD
 
 
+class EmojiSerializer(ShapeSerializer):
+    shape = (
+        Field("shortcode", TEXT, help_text="texts have it between two colons"),
+        Field("url", TEXT, help_text="a path on this site; show the short code if it gives 404"),
+    )
+
+
+EMOJIS = Field(
+    "emojis",
+    Kind(emojis.serialize, partial(EmojiSerializer, many=True)),
+    help_text="only if the texts have custom emoji of another server",
+    is_optional=True,
+)
 USER = (
     *AUTHOR,
     Field("header_url", IMAGE_URL, None, PATH_HELP, is_nullable=True),
@@ -82,7 +96,7 @@ RELATION_EXAMPLE = example(RELATION)
 
 
 class AuthorSerializer(ShapeSerializer):
-    shape = AUTHOR
+    shape = (*AUTHOR, EMOJIS)
     reply_policy = serializers.CharField(required=False, help_text=_DEFAULT_HELP)
     quote_policy = serializers.CharField(required=False, help_text=_DEFAULT_HELP)
     hides_from_search = serializers.BooleanField(
@@ -107,7 +121,7 @@ class RelationSerializer(ShapeSerializer):
 
 
 class UserSerializer(ShapeSerializer):
-    shape = (*USER, *FOLLOWS)
+    shape = (*USER, EMOJIS, *FOLLOWS)
     relation = RelationSerializer(required=False, help_text=SIGNED_IN_HELP)
     email = serializers.EmailField(required=False, help_text="only for the user itself")
     messages_from = serializers.CharField(required=False, help_text="only for the user itself")
@@ -145,13 +159,22 @@ def serialize_author(user: User) -> Json:
         name: policy for name in POLICY_CHOICES if (policy := getattr(user, name)) != EVERYONE
     }
     flags = {name: True for name in ("hides_from_search", "limited") if getattr(user, name)}
-    return serialize_shape(AUTHOR, user) | defaults | flags
+    data = serialize_shape(AUTHOR, user)
+    if user.emojis and ":" in user.display_name:
+        data["emojis"] = [
+            emoji
+            for emoji in emojis.serialize(user.emojis)
+            if f":{emoji['shortcode']}:" in user.display_name
+        ]
+    return data | defaults | flags
 
 
 def serialize_user(user: User, *, relation: Relation | None = None) -> Json:
     data = serialize_shape(USER, user)
     if user.url:
         data["url"] = user.url
+    if user.emojis:
+        data["emojis"] = emojis.serialize(user.emojis)
     if user.left_at:
         data["left"] = True
     if user.moved_to_id:

@@ -8,10 +8,11 @@ from common.default_avatars import default_avatar_path
 from common.fediverse.ids import user_uri
 from common.text import html
 from hydration.shapes import Json
+from mastodon_api.entities.emojis import CustomEmoji, serialize_emojis
 from mastodon_api.names import QUOTE_POLICIES
 from operations.json_types import User
 
-# An empty list, for features that this server lacks, such as custom emojis.
+# An empty list, for features that this server lacks, such as roles.
 EmptyList = list[None]
 Visibility = Literal["public", "unlisted", "private", "direct"]
 
@@ -56,7 +57,7 @@ class BareAccount(TypedDict):
     last_status_at: str | None  # a date
     hide_collections: bool
     noindex: bool
-    emojis: EmptyList
+    emojis: list[CustomEmoji]
     roles: EmptyList
     fields: list[Field]
 
@@ -144,7 +145,7 @@ def serialize_account(user: User, site: str) -> Account:
         "last_status_at": user["last_tweeted_on"],
         "hide_collections": user["hides_follows"],
         "noindex": False,
-        "emojis": [],
+        "emojis": serialize_emojis(user, site),
         "roles": [],
         "fields": [
             Field(

@@ -13,6 +13,7 @@ from common.times import format_time
 from grpc_services.domain.constants import EVERYONE, GROUP, MENTIONED, PUBLIC, UNLISTED
 from mastodon_api.entities.accounts import VISIBILITIES, Account, EmptyList, Visibility
 from mastodon_api.entities.cards import PreviewCard, serialize_card
+from mastodon_api.entities.emojis import CustomEmoji, serialize_emojis
 from mastodon_api.entities.filters import Filter, FilterResult, serialize_filter_results
 from mastodon_api.entities.media import MediaAttachment, list_document_names, serialize_attachments
 from mastodon_api.groups import slug_of
@@ -46,7 +47,7 @@ class Poll(TypedDict):
     votes_count: int
     voters_count: int
     options: list[PollOption]
-    emojis: EmptyList
+    emojis: list[CustomEmoji]
     voted: NotRequired[bool]
     own_votes: NotRequired[list[int]]
 
@@ -86,7 +87,7 @@ class Status(TypedDict):
     media_attachments: list[MediaAttachment]
     mentions: list[Mention]
     tags: list[StatusTag]
-    emojis: EmptyList
+    emojis: list[CustomEmoji]
     card: PreviewCard | None
     poll: Poll | None
     quote: Quote | None
@@ -172,6 +173,7 @@ def serialize_status(tweet: Tweet, context: StatusContext) -> Status:
         "media_attachments": [],
         "mentions": [],
         "tags": [],
+        "emojis": [],
         "card": None,
         "poll": None,
         "quote": None,
@@ -219,7 +221,7 @@ def _list_quoted_urls(tweet: Tweet, site: str) -> list[str]:
     return [quoted.get("url", page_url), _uri_of(quoted, page_url), page_url, short_url]
 
 
-def serialize_poll(tweet: Tweet, viewer_id: str | None) -> Poll:
+def serialize_poll(tweet: Tweet, viewer_id: str | None, site: str) -> Poll:
     poll = tweet["poll"]
     assert poll
     votes = [option["num_votes"] for option in poll["options"]]
@@ -237,7 +239,7 @@ def serialize_poll(tweet: Tweet, viewer_id: str | None) -> Poll:
             PollOption(title=option["text"], votes_count=hidden_count if count is None else count)
             for option, count in zip(poll["options"], votes, strict=True)
         ],
-        "emojis": [],
+        "emojis": serialize_emojis(tweet, site),
     }
     if viewer_id is not None:
         entity["own_votes"] = poll["choices"]
@@ -278,9 +280,9 @@ def _serialize_tweet(tweet: Tweet, context: StatusContext) -> Status:
             StatusTag(name=hashtag["tag"], url=html.tag_url(hashtag["tag"], site))
             for hashtag in entities["hashtags"]
         ],
-        "emojis": [],
+        "emojis": serialize_emojis(tweet, site),
         "card": (preview := tweet.get("link_preview")) and serialize_card(preview, context.site),
-        "poll": tweet["poll"] and serialize_poll(tweet, viewer_id),
+        "poll": tweet["poll"] and serialize_poll(tweet, viewer_id, site),
         "quote": _serialize_quote(tweet, context),
         "quote_approval": _serialize_approval(tweet, context),
         "filtered": serialize_filter_results(tweet["filtered"], context.filters)

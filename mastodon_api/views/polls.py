@@ -12,7 +12,7 @@ def get(call: Call, id: str) -> Poll:
     tweet = get_tweet(id)
     if tweet["poll"] is None:
         raise no_such("poll")
-    return serialize_poll(tweet, call.viewer_id)
+    return serialize_poll(tweet, call.viewer_id, call.site)
 
 
 @endpoint("POST /api/v1/polls/<status:id>/votes", scope="write:statuses")
@@ -24,4 +24,4 @@ def vote(call: Call, id: str) -> Poll:
         raise Invalid("The chosen vote option does not exist")
     if poll["own_votes"] or (len(choices) > 1 and not poll["multiple"]):
         raise Invalid("You have already voted on this poll")
-    return serialize_poll(tweets.vote(id, choices)["tweet"], call.viewer_id)
+    return serialize_poll(tweets.vote(id, choices)["tweet"], call.viewer_id, call.site)

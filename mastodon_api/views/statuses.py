@@ -9,6 +9,7 @@ from common.text.html import render_document_links
 from federation import operations as federation
 from mastodon_api.endpoints import Call, endpoint
 from mastodon_api.entities.accounts import Account, EmptyList
+from mastodon_api.entities.emojis import CustomEmoji
 from mastodon_api.entities.media import MediaAttachment, list_document_names, serialize_attachments
 from mastodon_api.entities.statuses import Status, is_sensitive, render_text
 from mastodon_api.groups import source_of
@@ -41,7 +42,7 @@ class StatusEdit(TypedDict):
     created_at: str
     account: Account
     media_attachments: list[MediaAttachment]
-    emojis: EmptyList
+    emojis: list[CustomEmoji]
     poll: EditedPoll | None
 
 
@@ -114,6 +115,6 @@ def _serialize_version(
         "created_at": version["written_at"],
         "account": status["account"],
         "media_attachments": serialize_attachments(version["media"], site),
-        "emojis": [],
+        "emojis": status["emojis"],
         "poll": {"options": options} if options else None,
     }

@@ -116,7 +116,7 @@ def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Pro
     profile_size = limits.PROFILE_SIZES.get(purpose)
     format = formats.detect(source, takes_videos=not profile_size)
     if format in formats.VIDEO_FORMATS:
-        if profile_size or purpose == "link":
+        if profile_size or purpose in ("link", "emoji"):
             raise Refused(gettext_noop("must be a picture, not a video"))
         _check_bytes(source, limits.MAX_VIDEO_BYTES, "video")
         _require_ffmpeg()
@@ -127,6 +127,8 @@ def _process(source: Path, folder: Path, purpose: str, crop: Crop | None) -> Pro
 
     if purpose == "link":
         return images.convert_for_link(source, format, folder)
+    if purpose == "emoji":
+        return images.convert_for_emoji(source, format, folder)
     if not profile_size and _is_animation(source, format):
         _require_ffmpeg()
         from . import animations

@@ -25,6 +25,7 @@ _PREVIEW_BYTES = 200_000
 REDUCING_GAP = 1.5
 _BLURHASH_SIDE = 24  # small, because the BlurHash encoder is pure Python and slow
 _MIN_LINK_SIDE = 50  # smaller images are icons or tracking pixels
+_EMOJI_SIZE = (768, 96)  # Misskey's emoji may be whole words
 # The longest sides that the formats allow.
 _MAX_JPEG_SIDE = 65_500
 _MAX_WEBP_SIDE = 16_383
@@ -69,6 +70,16 @@ def convert_for_link(source: Path, format: str, folder: Path) -> Processed:
     if rotation is not None:
         image = image.transpose(rotation)
     return write(in_srgb(image, colours), folder, is_drawing=format in ("png", "gif", "bmp"))
+
+
+def convert_for_emoji(source: Path, format: str, folder: Path) -> Processed:
+    """Converts a custom emoji at a small size. An animation keeps only its first frame."""
+    image, colours, _ = open_image(source, format)
+    if image.width * image.height > limits.MAX_LINK_PIXELS:
+        raise Refused(gettext_noop("has more than %(limit)s pixels"), limit=limits.MAX_LINK_PIXELS)
+    image = in_plain_mode(image)
+    image.thumbnail(_EMOJI_SIZE, Image.Resampling.LANCZOS)
+    return write(in_srgb(image, colours), folder, is_drawing=True)
 
 
 def write(image: Image.Image, folder: Path, *, is_drawing: bool) -> Processed:

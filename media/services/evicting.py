@@ -8,7 +8,7 @@ from django.db.models.functions import Greatest
 
 from common.limits.media import MEGABYTE
 from common.observability.metrics import ROWS_PRUNED
-from media.models import LINK_PURPOSE, Media, State
+from media.models import EMOJI_PURPOSE, LINK_PURPOSE, Media, State
 from media.services import links
 from media.services.changes import BATCH_SIZE, remove
 from messaging import periodic
@@ -18,6 +18,7 @@ GIGABYTE = 1000 * MEGABYTE  # as in the quotas
 MIN_BYTES = 32 * 1024
 _SIZE = Greatest(F("file_bytes") + F("preview_bytes"), MIN_BYTES)
 _MAX_BATCHES = 25  # in one call
+_EMOJI_SHARE = 0.2
 
 
 def _select_stored() -> QuerySet[Media]:
@@ -39,13 +40,16 @@ def evict_oldest() -> None:
     if measure_bytes() > max_bytes / 2:
         # Videos and sounds may fill only half, so that a few of them do not displace all images.
         _evict_beyond(_select_stored().exclude(kind="image"), max_bytes / 2)
-        _evict_beyond(_select_stored(), max_bytes)
+        # An old emoji may be in daily use, so emoji have their own share and order.
+        emojis = _select_stored().filter(purpose=EMOJI_PURPOSE)
+        _evict_beyond(emojis, max_bytes * _EMOJI_SHARE, order="unused_since")
+        _evict_beyond(_select_stored().exclude(purpose=EMOJI_PURPOSE), max_bytes - _measure(emojis))
 
 
-def _evict_beyond(rows: QuerySet[Media], max_bytes: float) -> None:
+def _evict_beyond(rows: QuerySet[Media], max_bytes: float, order: str = "id") -> None:
     for _ in range(_MAX_BATCHES):
         # The batch is read first, so that two processes never each evict the same excess.
-        oldest = rows.annotate(size=_SIZE).order_by("id")
+        oldest = rows.annotate(size=_SIZE).order_by(order)
         batch = list(oldest.values_list("id", "purpose", "size")[:BATCH_SIZE])
         excess = _measure(rows) - max_bytes
         purposes = {}

@@ -70,12 +70,17 @@ def _count_waiting_videos() -> int:
 @contextmanager
 def _admitted(image: bytes) -> Iterator[str]:
     """Waits for a slot, and yields the key under which the image is stored."""
+    with decoder_slot(), uploads.stored(ContentFile(image)) as upload_key:
+        yield upload_key
+
+
+@contextmanager
+def decoder_slot() -> Iterator[None]:
     if not _slots.acquire(timeout=media_limits.DECODER_WAIT_SECONDS):
         cause = processing.Busy("too many remote images are being processed")
         raise Unavailable(str(cause)) from cause
     try:
-        with uploads.stored(ContentFile(image)) as upload_key:
-            yield upload_key
+        yield
     finally:
         _slots.release()
 

@@ -131,6 +131,8 @@ class Tweet(models.Model):
     # a remote post's page and id on its own server; both are empty in a local tweet
     url = models.TextField(blank=True, default="", db_default="")
     uri = models.TextField(blank=True, default="", db_default="")
+    # a remote post's custom emoji: see `grpc_services.clients.emojis`
+    emojis = models.TextField(blank=True, default="", db_default="")
     # the timestamp in the id, except for remote posts and for imports that predate the range of ids
     created_at = models.DateTimeField()
 

@@ -5,7 +5,7 @@ from typing import cast, get_args
 
 from common.errors import Forbidden, Invalid, Malformed, NotFound
 from common.ids import MAX_ID
-from grpc_services.clients import remote_images, remote_people, remote_tweets, sharing
+from grpc_services.clients import emojis, remote_images, remote_people, remote_tweets, sharing
 from grpc_services.clients.remote_images import Outcome, UploadResult, WantedImage
 from grpc_services.clients.remote_people import require_remote
 from grpc_services.clients.remote_tweets import KnownPost, RemotePost
@@ -65,6 +65,7 @@ def _check_post(post: RemotePost) -> None:
     check_size("mentions", post.mentions, MAX_RECIPIENTS)
     check_size("files", post.files, remote_tweets.MAX_FILES)
     check_remote_poll(post.poll)
+    emojis.check(post.emojis)
     check_size("uri", post.uri, remote_tweets.MAX_URL_LENGTH)
     check_size("url", post.url, remote_tweets.MAX_URL_LENGTH)
     urls = [post.uri, post.url, post.parent_url or post.uri, *(file.url for file in post.files)]

@@ -5,14 +5,14 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any
 from urllib.parse import quote
 
-from django.utils.html import escape, format_html
+from django.utils.html import conditional_escape, escape, format_html
 from django.utils.safestring import SafeString, mark_safe
 
 from common.text.hashtags import find_hashtags
 from common.text.links import find_links_and_private_urls
 from common.text.mentions import find_mentions
 from hydration.shapes import Json
-from operations.json_types import TweetContent, User
+from operations.json_types import Tweet, TweetContent, User, UserSummary
 from web.display.linked_tweets import find_own_tweet_id
 from web.lookups import get_users_named
 
@@ -21,6 +21,8 @@ _URL_START = re.compile(r"(https?://)?(www\.)?", re.IGNORECASE)
 _EXTERNAL_ATTRIBUTES = SafeString(' rel="nofollow noopener ugc" target="_blank"')
 _ME_ATTRIBUTES = SafeString(' rel="nofollow noopener ugc me" target="_blank"')
 _EMPTY_LINES = re.compile(r"\n(\s*\n){2,}")  # one empty line is enough to separate paragraphs
+_LINK_OR_TAG = "<a .*?</a>|<[^>]*>"  # a short code in them stays text
+_EMOJI_HTML = '<img class="emoji" src="{0}" alt=":{1}:" title=":{1}:" loading="lazy">'
 
 
 def render_content(tweet: TweetContent) -> SafeString:
@@ -58,6 +60,23 @@ def render_unlinked(text: str) -> SafeString:
         _render_pieces(text, _find_entities(text), dict.fromkeys(_LINK_RENDERERS, _render_isolated))
     )
     return mark_safe(html)  # noqa: S308 the text is escaped above
+
+
+def with_emojis(text: str, holder: Tweet | UserSummary | None) -> str:
+    """Draws the holder's custom emoji in a plain text, or in HTML from this module."""
+    if not holder or not (emojis := holder.get("emojis")):
+        return text
+    images = {
+        f":{emoji['shortcode']}:": format_html(_EMOJI_HTML, emoji["url"], emoji["shortcode"])
+        for emoji in emojis
+    }
+    pattern = "|".join([_LINK_OR_TAG, *map(re.escape, images)])
+    html = re.sub(pattern, lambda match: images.get(match[0], match[0]), conditional_escape(text))
+    return mark_safe(html)  # noqa: S308 the text is escaped above
+
+
+def render_name(user: UserSummary | None) -> str:
+    return with_emojis(user["display_name"], user) if user else ""
 
 
 def find_mentioned(user: User) -> Collection[str]:

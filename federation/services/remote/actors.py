@@ -12,13 +12,14 @@ from common.ids import new_id
 from federation.errors import Dropped, Missing, Postponed
 from federation.models import Actor, ActorKey, BarredActor, Refresh, SentBlock
 from federation.protocol import uris
+from federation.protocol.emojis import remove_codes
 from federation.protocol.remote_actors import ActorDocument, read_actor
 from federation.selectors import policies
 from federation.selectors.actors import list_neighbour_uris
 from federation.services import batching, refresh_queue
 from federation.services.delivery import holders
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import locked_reposts, restricting
+from federation.services.remote import emojis, locked_reposts, restricting
 from grpc_services.clients import enforcement, remote_people
 from grpc_services.clients.accounts import ProfileField
 from grpc_services.clients.remote_people import RemoteProfile
@@ -47,6 +48,7 @@ def _columns_of(document: ActorDocument) -> dict[str, Any]:
         "is_group",
         "followers_uri",
         "name",
+        "emoji_urls",
         "avatar_url",
         "is_suspended",
         "moved_to_uri",
@@ -185,6 +187,12 @@ def _verify_handle(actor: Actor, fetcher: Fetcher) -> Task[_Claim]:
 def _save_account(actor: Actor, claim: _Claim) -> None:
     fields = tuple(ProfileField(*field) for field in actor.profile["fields"])
     profile = RemoteProfile(**actor.profile)._replace(fields=fields)
+    listed_urls = actor.emoji_urls or {}
+    emoji_urls = emojis.choose(listed_urls, actor, claim.handle.partition("@")[2])
+    profile = profile._replace(
+        display_name=remove_codes(profile.display_name, listed_urls.keys() - emoji_urls.keys()),
+        emojis=emojis.dump(emoji_urls, actor),
+    )
     handle = (
         claim.handle if claim.is_owner else remote_people.make_placeholder(actor.id, profile.url)
     )
@@ -199,3 +207,4 @@ def _save_account(actor: Actor, claim: _Claim) -> None:
     ):  # it was deleted meanwhile
         remote_people.delete_user(user_id=actor.id)
         raise Dropped("unknown_actor")
+    emojis.queue(emoji_urls.values(), actor)

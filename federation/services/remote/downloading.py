@@ -10,6 +10,7 @@ from federation.errors import REFUSALS, Dropped, Postponed
 from federation.models import Actor, Download, Job
 from federation.selectors import policies
 from federation.services.fetching import Fetcher, Task
+from federation.services.remote import emojis
 from federation.services.runner import Work
 from grpc_services.clients import accounts, remote_images
 from grpc_services.clients.remote_images import UploadResult, WantedImage
@@ -21,6 +22,10 @@ _POLL_DURATION = timedelta(minutes=1)
 
 def download(row: Download, fetcher: Fetcher) -> Task[None]:
     """Tries each missing image, so that one that has to wait does not hold up the others."""
+    if row.emoji_urls:
+        _require_permitted(row.actor)
+        yield from emojis.download(row, fetcher)
+        return
     waiting_states = set()
     for wanted_image in remote_images.list_wanted(row.tweet_id):
         _require_permitted(row.actor)

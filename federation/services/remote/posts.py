@@ -15,7 +15,7 @@ from federation.protocol.posts import Post, read_post
 from federation.selectors import entries, policies
 from federation.services import saving
 from federation.services.fetching import Fetcher, Task
-from federation.services.remote import actors, profile_urls, quotes
+from federation.services.remote import actors, emojis, profile_urls, quotes
 from grpc_services.clients import remote_tweets, sharing, tweets
 from grpc_services.clients.remote_tweets import RemoteFile, RemoteMention, RemotePost
 from grpc_services.clients.tweets import Tweet
@@ -220,6 +220,7 @@ def _save(
     is_wanted: bool,
     quote: quotes.Quote | None = None,
 ) -> Task[int]:
+    emoji_urls = emojis.choose(dict(post.emojis), author)
     resolved_post = RemotePost(
         user_id=author.id,
         uri=post.uri,
@@ -237,11 +238,13 @@ def _save(
         sensitive=post.sensitive,
         language=post.language,
         poll=post.poll,
+        emojis=emojis.dump(emoji_urls, author),
         without_preview=not _may_preview(post, author),
     )
     quote = quote or quotes.find(post, author)
     id = yield from saving.save(quotes.add_fields(resolved_post, post, author, quote))
     quotes.remember(id, quote)
+    emojis.queue(emoji_urls.values(), author)
     return id
 
 

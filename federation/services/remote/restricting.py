@@ -11,7 +11,7 @@ from federation.models import Actor, ActorRestriction, Severity
 from federation.selectors import policies
 from federation.selectors.policies import Policy
 from federation.services import refresh_queue
-from grpc_services.clients import enforcement, remote_images
+from grpc_services.clients import emojis, enforcement, remote_images
 from messaging import outbox
 from messaging.events import RulesSliced
 
@@ -42,7 +42,23 @@ def apply_rules(actors: Collection[Actor]) -> None:
         is_stale = choose_avatar(actor, host_policies) != actor.stored_avatar_url
         if is_stale and kinds[actor.id] != "suspend":
             refresh_queue.queue_avatar(actor)
-    remote_images.evict([actor.id for actor in actors if _rejects_media(actor, host_policies)])
+    _hide_emojis(actors, changed_ids, host_policies)
+    rejected_actors = [actor for actor in actors if _rejects_media(actor, host_policies)]
+    remote_images.evict([actor.id for actor in rejected_actors])
+    emojis.evict({actor.host for actor in rejected_actors})
+
+
+def _hide_emojis(
+    actors: Collection[Actor], changed_ids: Collection[int], host_policies: Mapping[str, Policy]
+) -> None:
+    suspended_hosts = {
+        actor.host
+        for actor in actors
+        if any(host_policies[host].severity == Severity.SUSPEND for host in actor.hosts)
+    }
+    emojis.set_hidden(suspended_hosts, is_hidden=True)
+    changed_hosts = {actor.host for actor in actors if actor.id in changed_ids}
+    emojis.set_hidden(changed_hosts - suspended_hosts, is_hidden=False)
 
 
 def choose_avatar(actor: Actor, host_policies: Mapping[str, Policy]) -> str:

@@ -104,8 +104,10 @@ class Subjects:
             "group_ids": [self.group_id],
             "handle": "ann@a.example",
             "host": "a.example",
+            "hosts": ["a.example"],
             "increments": [TweetIncrement(user_id=user_id, delta=1, idempotency_key=str(user_id))],
             "ip_address": "192.0.2.7",
+            "is_hidden": False,
             "key": "one",
             "keys": ["1"],
             "kind": "like",
@@ -141,6 +143,7 @@ class Subjects:
 
     def _special_values(self, method: str) -> dict[str, Any]:
         values_by_method: dict[str, dict[str, Any]] = {
+            "emojis.upload": {"key": "a" * 32},
             "enforcement.ban_links": {"keys": ["a" * 64]},
             "enforcement.restrict": {"kind": "limit"},
             "federation.look_up_for_import": {"queries": ["ann@a.example"]},

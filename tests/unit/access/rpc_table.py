@@ -74,6 +74,10 @@ federation.Calls/federation.find_undeliverable       401     none     none     n
 federation.Calls/federation.get_actors               401     none     none     none       none
 federation.Calls/federation.has_delivery_backlog     401     none     none     none       none
 federation.Calls/federation.look_up_for_import       401     found    found    found      found
+media.Calls/emojis.evict_some                        401     none     none     none       none
+media.Calls/emojis.renew                             401     none     none     none       none
+media.Calls/emojis.set_hidden                        401     none     none     none       none
+media.Calls/emojis.upload                            401     none     none     none       none
 media.Calls/enforcement.ban_links                    401     none     none     none       none
 media.Calls/enforcement.remove_media                 401     none     none     none       none
 media.Calls/imports.add_upload                       401     invalid  invalid  invalid    invalid

@@ -191,6 +191,7 @@ def _build_tweet(
         build_unsaved_tweet(post.user_id, content, None, {"visibility": post.visibility}),
         url=post.url,
         uri=post.uri,
+        emojis=post.emojis,
         created_at=_as_past_time(post.published_ms),
         edited_at=_as_past_time(post.version) if is_edited else None,
         entities=entities_of(content, mentions),
@@ -310,6 +311,6 @@ def _write_changes(row: Tweet, tweet: TweetRecord, media_column: str) -> None:
     if row.sensitive and SensitiveMark.objects.filter(tweet_id=row.id, is_lifted=False).exists():
         values["sensitive"] = True
     if any(getattr(row, name) != value for name, value in values.items()):
-        write_edit(row, values)
+        write_edit(row, values | {"emojis": tweet.emojis})
         versions = TweetVersion.objects.filter(tweet_id=row.id)
         versions.filter(id__in=versions.order_by("-id").values("id")[MAX_VERSIONS:]).delete()

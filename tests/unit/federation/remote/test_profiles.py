@@ -17,7 +17,7 @@ def read(fediverse, dora, as_alice):
     return read
 
 
-def test_a_name_loses_only_its_listed_emojis(read):
+def test_a_name_loses_only_its_listed_emojis_without_images(read):
     tags = [{"type": "Emoji", "name": ":blob:"}, {"type": "Hashtag", "name": ":cat:"}]
 
     user = read(name=f"{':blob:' * 10} Dora :blob: :cat:", summary="I am :blob:", tag=tags)
