@@ -8,7 +8,7 @@ from common.http.pagination import MAX_LIMIT
 from common.text.html import render_document_links
 from federation import operations as federation
 from mastodon_api.endpoints import Call, endpoint
-from mastodon_api.entities.accounts import Account, EmptyList
+from mastodon_api.entities.accounts import Account
 from mastodon_api.entities.emojis import CustomEmoji
 from mastodon_api.entities.media import MediaAttachment, list_document_names, serialize_attachments
 from mastodon_api.entities.statuses import Status, is_sensitive, render_text

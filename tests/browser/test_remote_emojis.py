@@ -6,6 +6,7 @@ import httpx
 import pytest
 
 from deploy.local.conditions import wait_until
+from tests.browser.steps import ignore_status
 from tests.browser.test_federation import address, emil, follow_alice  # noqa: F401 fixtures
 from tests.support.features.federating import SITE_URL
 from tests.support.features.link_previews import image_route
@@ -57,7 +58,5 @@ def test_emoji_fit_into_their_lines(address, emil, open_browser, shots):  # noqa
     for name, path in (("profile", f"/@{emil.handle}"), ("notifications", "/notifications")):
         wait_until(lambda path=path: shows_all(path))
         assert all(1 < height < 1.5 for height in page.evaluate(LIST_HEIGHTS))
-        for width in (390, 1280):  # TMP
-            page.set_viewport_size({"width": width, "height": 900})  # TMP
-            page.screenshot(path=f"/tmp/emoji-{name}-{width}.png")  # TMP
         examine(alice, shots / f"remote-emoji-{name}")
+    ignore_status(alice, 404)  # the lost emoji
