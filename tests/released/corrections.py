@@ -13,6 +13,15 @@ CORRECTIONS: dict[str, dict[str, str]] = {
             "only the new type `audio` has another `meta`, with the duration alone"
         )
         for name in ("focus", "original", "small")
+    }
+    | {
+        f"{name} in responses > emojis > items: type was null, is object": (
+            "the list was always empty, and Mastodon's API has these objects in it"
+        )
+        for name in (
+            *("Account", "BareAccount", "CredentialAccount", "MutedAccount"),
+            *("Poll", "Status", "StatusEdit"),
+        )
     },
     "commands": {
         "manage.py audit > --only: no longer accepts 'pulling'": (

@@ -52,7 +52,7 @@ def test_find_user_returns_every_field(alice: UserRow) -> None:
         "hides_follows": True, "last_tweeted_on": date(2026, 11, 23), "url": "https://a.example/",
         "reply_policy": "following", "quote_policy": "nobody",
         "renamed_at": datetime.now(UTC).replace(microsecond=0),
-        "left_at": datetime(2026, 12, 1, tzinfo=UTC), "moved_to_id": 9,
+        "left_at": datetime(2026, 12, 1, tzinfo=UTC), "moved_to_id": 9, "emojis": "cat:1",
     }  # fmt: skip
     avatar = Attachment(id=7, kind="image", url="/a.jpg", preview_url="/b.jpg", width=4, height=3)
     header = replace(avatar, id=8)
