@@ -94,7 +94,7 @@ MISSKEY = {
     "undo_delete_actor": row(Scene.actor_is_known, "delete_actor", dropped="unsupported"),
     "undo_follow": UNFOLLOW,
     "undo_like": row(Scene.alice_posts, "like_with_emoji", counts={}),
-    "update_actor": row(Scene.alice_follows, name="Mia & <Co> $[x2 big]"),
+    "update_actor": row(Scene.alice_follows, name="Mia :kelp_wave: & <Co> $[x2 big]"),
     "vote": vote("tea & milk"),
 }
 SNAC = {
