@@ -12,12 +12,15 @@ from dataclasses import replace
 from django.utils import timezone
 
 from common.errors import Unavailable
+from common.ids import MAX_ID
 from common.observability.metrics import INDEX_LAG
-from grpc_services.clients import accounts
+from grpc_services.clients import accounts, remote_people, remote_tweets
 from grpc_services.clients.tweets import PUBLIC
 from messaging.events import (
     AuthorCheckDeferred,
     AuthorSliced,
+    IndexableChanged,
+    IndexableSliced,
     PreviewChanged,
     QuoteAttached,
     QuoteDetached,
@@ -49,7 +52,8 @@ log = logging.getLogger(__name__)
 
 
 def add(events: Sequence[TweetCreated]) -> None:
-    """Indexes new tweets, except direct messages and remote posts."""
+    """Indexes new tweets, except direct messages and remote posts that are not public."""
+    remote_events = [event for event in events if event.is_remote and event.visibility == PUBLIC]
     events = [event for event in events if not event.is_remote]
     documents = [
         Document(
@@ -69,6 +73,26 @@ def add(events: Sequence[TweetCreated]) -> None:
     now = time.time()
     for event in events:
         INDEX_LAG.observe(max(now - event.created_at.timestamp(), 0.0))
+    _add_remote({event.id: event.user_id for event in remote_events})
+
+
+def _add_remote(author_ids: Mapping[int, int]) -> None:
+    """Indexes new remote posts, given by id, if their authors are indexable.
+
+    It reads the posts, because their events lack their dates. If a service is down, they wait in
+    the queue of `SLICES`, so that this queue goes on indexing.
+    """
+    user_ids = tuple(set(author_ids.values()))
+    try:
+        indexable_ids = remote_people.find_indexable(user_ids)
+        if ids := [id for id, user_id in author_ids.items() if user_id in indexable_ids]:
+            _write_current(ids)
+    except Unavailable as error:
+        log.warning("%d remote posts are indexed later: %s", len(author_ids), error)
+        event = AuthorCheckDeferred(
+            ids=tuple(author_ids), user_ids=user_ids, at=timezone.now(), is_remote=True
+        )
+        publish_alone(event, service="search")
 
 
 def write_edited(events: Sequence[TweetEdited]) -> None:
@@ -93,7 +117,8 @@ def _write_current(tweet_ids: Collection[int]) -> None:
 
     It writes twice because of a race: `update_visibility` may concurrently read the old text from
     the index and write it back with a later version. Either it reads the result of our first write,
-    or our second write overwrites its stale copy.
+    or our second write overwrites its stale copy. Likewise, either `update_indexable` finds our
+    first write, or our second write knows that the author is no longer indexable.
     """
     for _ in range(2):
         routing.write(read_documents(tweet_ids))
@@ -102,13 +127,15 @@ def _write_current(tweet_ids: Collection[int]) -> None:
 def add_imported(events: Sequence[TweetImported]) -> None:
     """Indexes imported tweets in one request per event, because an event has hundreds of them."""
     for event in events:
-        documents = read_documents(event.ids)
-        routing.write(documents)
-        _hide_if_author_hidden(documents)
+        if not event.is_remote:
+            documents = read_documents(event.ids)
+            routing.write(documents)
+            _hide_if_author_hidden(documents)
+    _add_remote({id: event.user_id for event in events if event.is_remote for id in event.ids})
 
 
 def write_tombstones(events: Sequence[TweetDeleted]) -> None:
-    events = [event for event in events if not event.is_remote]
+    events = [event for event in events if event.visibility == PUBLIC or not event.is_remote]
     index().write(Tombstone(id=event.id, deleted_at=event.deleted_at) for event in events)
     index().restricted.write(
         Tombstone(id=event.id, deleted_at=event.deleted_at)
@@ -151,6 +178,17 @@ def _update_slices(after_ids: Mapping[int, int | None]) -> None:
             publish_alone(event, service="search")
 
 
+def update_indexable(events: Sequence[IndexableChanged | IndexableSliced]) -> None:
+    """Adds or erases a slice of each remote person's posts, by their current choice."""
+    for event in events:
+        before_id = event.before_id if isinstance(event, IndexableSliced) else MAX_ID
+        ids = remote_tweets.list_entry_ids(event.id, before_id=before_id, limit=BATCH_SIZE)
+        _write_current(ids)
+        if len(ids) == BATCH_SIZE:
+            rest = IndexableSliced(id=event.id, before_id=ids[-1], at=timezone.now())
+            publish_alone(rest, service="search")
+
+
 def _hide_if_author_hidden(documents: Sequence[Document]) -> None:
     """Hides new public tweets of authors who are suspended already.
 
@@ -176,9 +214,9 @@ def _hide_if_author_hidden(documents: Sequence[Document]) -> None:
 
 
 def check_deferred(events: Sequence[AuthorCheckDeferred]) -> None:
-    """Finishes `_hide_if_author_hidden`. It is retried until the accounts service is back."""
+    """Finishes `_hide_if_author_hidden` or `_add_remote`. It is retried during an outage."""
     for event in events:
-        if accounts.find_hidden(event.user_ids, with_limited=True).user_ids:
+        if event.is_remote or accounts.find_hidden(event.user_ids, with_limited=True).user_ids:
             _write_current(event.ids)
 
 
@@ -208,6 +246,11 @@ PREVIEWS = Worker(
 )
 SLICES = Worker(
     queue="search_slices",
-    handlers={"search.sliced": update_visibility_slice, "search.check_deferred": check_deferred},
+    handlers={
+        "search.sliced": update_visibility_slice,
+        "search.check_deferred": check_deferred,
+        "user.indexable_changed": update_indexable,
+        "search.indexable_sliced": update_indexable,
+    },
     batch=1,
 )

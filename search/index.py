@@ -66,6 +66,14 @@ class Document:
     hidden: bool = False  # its author is suspended, limited or deleted
     is_restricted: bool = False  # it belongs in `Index.restricted`
 
+    @property
+    def is_blank(self) -> bool:
+        """Whether it has no author or text, because it erases a remote post from the index.
+
+        Unlike a tombstone, it can be overwritten when the author allows searches again.
+        """
+        return not self.user_id
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tombstone:
@@ -163,6 +171,9 @@ class Index(Protocol):
 
     def iter_outdated_ids(self) -> Iterator[int]:
         """Yields the ids of documents that an earlier release wrote. Some searches miss them."""
+
+    def delete_tombstones(self, before: datetime) -> None:
+        """Deletes the tombstones of the tweets that were deleted before this time."""
 
     def rebuild(self) -> Rebuild:
         """Creates a new index beside this one. From now on `write` writes to both.

@@ -13,6 +13,8 @@ from messaging.events import TweetCreated
 # ISO 639's code for an undetermined language.
 _NO_LANGUAGE = "und"
 IN_A_GROUP = "in:group"
+# The traits of a blank document.
+BLANK = (f"lang:{_NO_LANGUAGE}",)
 
 
 def from_event(event: TweetCreated) -> tuple[str, ...]:

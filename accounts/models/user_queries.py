@@ -17,6 +17,7 @@ from accounts.models.name_words import (
     HasPrefixes,
     Words,
 )
+from accounts.models.profile_words import split_words
 from accounts.usernames import MAX_LENGTH
 from common.text.folding import fold
 
@@ -119,6 +120,17 @@ class UserQuerySet[Row: models.Model](models.QuerySet[Row]):
             if re.search(r"[^\W_][^ ._-]", spelling) and len(text) > 1:
                 condition |= _has_words(spelling, has_index=has_index)
         return self.alias(names=FOLDED_NAMES).filter(condition) if condition else self.none()
+
+    def with_profile_words(self, text: str, *, uses_index: bool = True) -> Self:
+        """Matches if each word of `text` begins a word of the bio, the location or the fields."""
+        has_index = uses_index and connections[self.db].vendor == "postgresql"
+        condition = Q()
+        for words in map(split_words, list_spellings(text)):
+            if prefixes := [word for word in words if len(word) > 1]:  # a letter matches too many
+                has_words = Q(*(Q(profile_words__contains=f" {word}") for word in words))
+                is_in_index = HasPrefixes(Words("profile_words"), prefixes)
+                condition |= has_words & Q(is_in_index) if has_index else has_words
+        return self.filter(condition) if condition else self.none()
 
     def containing(self, text: str) -> Self:
         """Matches anywhere in the username or display name. This cannot use an index."""

@@ -25,6 +25,7 @@ from accounts.models.name_words import (
     WordIndex,
     Words,
 )
+from accounts.models.profile_words import ProfileWordsField
 from accounts.models.user_queries import UserQuerySet
 from accounts.passwords import find_problem, normalize_password
 from accounts.usernames import MAX_LENGTH, is_reserved, is_username
@@ -145,6 +146,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     )
     # up to four pairs of a name and a value, as a JSON array of arrays
     fields = models.TextField(blank=True, default="", db_default="")
+    # see `accounts.models.profile_words`; empty for a remote person
+    profile_words = ProfileWordsField(editable=False, blank=True, default="", db_default="")
     # copies of the profile images' metadata, as JSON: see `grpc_services.clients.media`
     avatar = models.TextField(blank=True, default="", db_default="")
     header = models.TextField(blank=True, default="", db_default="")
@@ -154,7 +157,8 @@ class User(AbstractBaseUser, PermissionsMixin):
     unlocking = models.BooleanField(default=False, db_default=False)
     # hides the lists of followers and followed users from others; the counts remain public
     hides_follows = models.BooleanField(default=False, db_default=False)
-    # keeps the user's tweets out of other people's searches; hashtags still list them
+    # Keeps the user's tweets out of other people's searches; hashtags still list them. It is true
+    # for a remote person who is not `indexable`.
     hides_from_search = models.BooleanField(default=False, db_default=False)
     # the user declares that a program writes the account's tweets
     bot = models.BooleanField(default=False, db_default=False)
@@ -223,7 +227,9 @@ class User(AbstractBaseUser, PermissionsMixin):
         ]
         indexes: ClassVar = [
             models.Index(
-                fields=["id"], condition=Q(hides_from_search=True), name="accounts_user_hiding"
+                fields=["id"],
+                condition=Q(hides_from_search=True, handle=None),
+                name="accounts_user_hiding",
             ),
             # This index serves `UserQuerySet.with_handle_prefix`
             models.Index(
@@ -239,6 +245,8 @@ class User(AbstractBaseUser, PermissionsMixin):
             models.Index(Lower(LastWord("display_name")), name="accounts_user_last_word"),
             # This index serves `UserQuerySet.with_words`
             WordIndex(Words(FOLDED_NAMES), name="accounts_user_folded_words"),
+            # This index serves `UserQuerySet.with_profile_words`
+            WordIndex(Words("profile_words"), name="accounts_user_profile_words"),
             # Speeds up the admin's filters, which match few rows
             models.Index(
                 fields=["-id"],

@@ -17,6 +17,7 @@ from accounts.operations.directory import (
     list_directory_by_name,
     list_directory_in_order,
     list_group_candidates,
+    search_directory,
 )
 from accounts.operations.discovery import (
     dismiss_suggestion,

@@ -4,13 +4,15 @@ from accounts.examples import user_with_relation
 from accounts.operations.shared import lists_people
 from accounts.presentation import serialize_person
 from accounts.selectors import directory, groups
+from accounts.selectors.search import find_listed
 from accounts.serializers.directory import (
     CandidatesQuery,
     DirectoryQuery,
+    DirectorySearchQuery,
     NamedDirectoryQuery,
     OrderedDirectoryQuery,
 )
-from common.http.pagination import DEFAULT_LIMIT
+from common.http.pagination import DEFAULT_LIMIT, MAX_LIMIT
 from common.site.members_only import require_members_only
 from hydration.shapes import Json
 from operations import responses
@@ -38,6 +40,16 @@ def list_directory_by_name(caller: SignedIn, limit: int, cursor: str | None = No
     require_members_only()
     people, next_cursor = directory.list_by_shown_name(caller.viewer_id, cursor=cursor, limit=limit)
     return {"users": list(map(serialize_person, people)), "next": next_cursor}
+
+
+@operation(
+    "GET", internal=True, scope="read", query=DirectorySearchQuery, returns=responses.UserPage
+)
+def search_directory(caller: SignedIn, q: str) -> Json:
+    """Serves the search on the page *Members*, whose results have one page."""
+    require_members_only()
+    people = find_listed(q, viewer_id=caller.viewer_id, limit=MAX_LIMIT)
+    return {"users": list(map(serialize_person, people)), "next": None}
 
 
 @operation(

@@ -56,16 +56,20 @@ def dismiss_suggestion(caller: SignedIn, user_id: str) -> None:
     response_example={"users": [user_with_relation(following=True)]},
 )
 def search_people(
-    caller: SignedIn, q: str, limit: int = DEFAULT_LIMIT, following: bool = False
+    caller: SignedIn,
+    q: str,
+    limit: int = DEFAULT_LIMIT,
+    following: bool = False,
+    profiles: bool = False,
 ) -> Json:
     """Find users by their names.
 
     Use this for autocompletion. Users whom you follow come first. Names with one letter wrong
     come after exact matches. Known people on other servers are found by the start of their handle.
+    With `profiles`, members whose bio, location or fields have the words follow the names.
     """
-    people = selectors.find_people(
-        q, viewer_id=caller.viewer_id, limit=limit, only_followed=following
-    )
+    find = selectors.find_by_name_or_profile if profiles else selectors.find_people
+    people = find(q, viewer_id=caller.viewer_id, limit=limit, only_followed=following)
     return {"users": list(map(serialize_person, people))}
 
 

@@ -7,6 +7,7 @@ from accounts import selectors
 from accounts.models import Move
 from accounts.profiles import check_profile
 from accounts.selectors.preferences import find_undiscoverable
+from accounts.selectors.unsearchable import find_indexable
 from accounts.services import moving
 from accounts.services import remote_people as services
 from common.errors import Malformed
@@ -23,6 +24,7 @@ from grpc_services.requests import check_no_nul, check_option, check_size
 remote_people.attach_avatar.implement(services.set_avatar)
 remote_people.delete_if_unrelated.implement(services.delete_if_unrelated)
 remote_people.delete_user.implement(services.delete)
+remote_people.find_indexable.implement(find_indexable)
 remote_people.move.implement(moving.move_remote)
 remote_people.set_move_notice.implement(moving.set_remote_notice)
 

@@ -79,7 +79,7 @@ from accounts.selectors.relations.viewer import (
     get_relations,
     get_versioned_relations,
 )
-from accounts.selectors.search import find_people
+from accounts.selectors.search import find_by_name_or_profile, find_people
 from accounts.selectors.setup import find_setup_steps
 from accounts.selectors.site_pages import get_site_pages, list_rules, render_site_page
 from accounts.selectors.site_profile import (

@@ -1,4 +1,4 @@
-"""Finds users by a part of their names, for autocompletion."""
+"""Finds users by a part of their names, for autocompletion, and by the words of their profiles."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -7,6 +7,7 @@ from django.conf import settings
 from django.db.models import OuterRef, QuerySet, Subquery
 
 from accounts.models import Follow, User
+from accounts.selectors.directory import load_in_order, select_listed
 from accounts.selectors.misspelt import find_misspelt
 from accounts.selectors.people import Person, get_people
 from accounts.selectors.users import find_user_named
@@ -60,6 +61,45 @@ def find_people(
     people = get_people(best_ids, viewer_id=viewer_id)
     results = [people[id] for id in best_ids if id in people and _may_find(people[id], text)]
     return results[:limit]
+
+
+def find_by_name_or_profile(
+    text: str, *, viewer_id: int, limit: int, only_followed: bool = False
+) -> list[Person]:
+    """Works like `find_people`, and fills the result up with members whose profile has the words.
+
+    A text that begins with `@` is only a name.
+    """
+    people = find_people(text, viewer_id=viewer_id, limit=limit, only_followed=only_followed)
+    if len(people) == limit or text.startswith("@"):
+        return people
+    named_ids = {person.user.id for person in people}
+    ids = [id for id in _match_profiles(text, viewer_id, only_followed) if id not in named_ids]
+    return people + load_in_order(ids[: limit - len(people)], viewer_id)
+
+
+def find_listed(text: str, *, viewer_id: int, limit: int) -> list[Person]:
+    """Works like `find_by_name_or_profile`, among the people on the page *Members*."""
+    people = find_by_name_or_profile(text, viewer_id=viewer_id, limit=limit)
+    listed = select_listed(viewer_id).filter(id__in=[person.user.id for person in people])
+    listed_ids = set(listed.values_list("id", flat=True))
+    return [person for person in people if person.user.id in listed_ids]
+
+
+def _match_profiles(text: str, viewer_id: int, only_followed: bool) -> list[int]:
+    """Returns the followed members first, and then those with the most followers.
+
+    It leaves out the members who do not want to be discovered, or who hide from searches.
+    """
+    users = select_listed(viewer_id).filter(hides_from_search=False)
+    queries = [_among_followed(users.with_profile_words(text, uses_index=False), viewer_id)]
+    if not only_followed:
+        queries.append(users.with_profile_words(text))
+    ids: list[int] = []
+    for matches in queries:
+        rows = matches.order_by().values_list("num_followers", "id")[: 2 * _MAX_CANDIDATES]
+        ids += (id for _, id in sorted(rows, reverse=True))
+    return list(dict.fromkeys(ids))
 
 
 def _has_spelling(names: str, text: str) -> bool:

@@ -7,7 +7,7 @@ from rest_framework import serializers
 
 from accounts.selectors.directory import ORDERS
 from common.http.pagination import LimitField, NumberField
-from common.http.serializers import IdField, OptionField
+from common.http.serializers import IdField, OptionField, TextField
 from grpc_services.domain.constants import USERNAME_PATTERN
 
 MAX_OFFSET = 10_000
@@ -30,6 +30,10 @@ class NamedDirectoryQuery(serializers.Serializer[Any]):
     cursor = serializers.CharField(
         required=False, allow_blank=True, trim_whitespace=False, max_length=500
     )
+
+
+class DirectorySearchQuery(serializers.Serializer[Any]):
+    q = TextField(max_length=50)
 
 
 class OrderedDirectoryQuery(serializers.Serializer[Any]):

@@ -22,6 +22,9 @@ class PeopleQuery(serializers.Serializer[Any]):
     q = TextField(max_length=50, help_text="beginnings of words of a username or display name")
     limit = LimitField()
     following = QueryFlagField(default=False, help_text="`true` finds only users whom you follow")
+    profiles = QueryFlagField(
+        default=False, help_text="`true` also searches bios, locations and profile fields"
+    )
 
 
 class FoundUsersAnswer(serializers.Serializer[Any]):

@@ -1,6 +1,7 @@
 """The writes for people on other servers. All are idempotent, and refuse a local user."""
 
 from django.contrib.auth.hashers import make_password
+from django.utils import timezone
 
 from accounts.models import (
     Block,
@@ -28,6 +29,8 @@ from common.errors import no_such
 from grpc_services import permissions
 from grpc_services.clients.remote_people import RemoteProfile, make_placeholder
 from hydration.invalidate import Change, drop_after_commit
+from messaging import outbox
+from messaging.events import IndexableChanged
 
 
 def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
@@ -35,22 +38,25 @@ def save_user(profile: RemoteProfile, *, user_id: int, handle: str) -> None:
         lock("accounts", f"handle {handle.lower()}")
         owner_ids = User.objects.with_handles([handle]).values_list("id", flat=True)
         users = User.objects.lock(user_id, *owner_ids)
-        user = users.pop(user_id, None) or _create_user(user_id, profile.url)
+        user = users.pop(user_id, None) or _create_user(user_id, profile)
         permissions.act_for_remote.check(is_remote=user.is_remote)
         for former_owner in users.values():
             _update(former_owner, {"handle": make_placeholder(former_owner.id, former_owner.url)})
             save_domains(former_owner)
+        if user.hides_from_search != profile.hides_from_search:
+            outbox.publish(IndexableChanged(id=user_id, at=timezone.now()), service="accounts")
         columns = profile._asdict() | {"handle": handle, "fields": dump_fields(profile.fields)}
         _update(user, columns | {"folded_name": fold_name(profile.display_name)})
         save_domains(user)
 
 
-def _create_user(user_id: int, url: str) -> User:
+def _create_user(user_id: int, profile: RemoteProfile) -> User:
     username = f"{REMOTE_PREFIX}{user_id}"
     user: User = User.objects.create(
         id=user_id,
         username=username,
-        handle=make_placeholder(user_id, url),
+        handle=make_placeholder(user_id, profile.url),
+        hides_from_search=profile.hides_from_search,
         email=placeholder_email(username),
         email_state=EmailState.RELEASED,
         password=make_password(None),

@@ -21,6 +21,7 @@ from accounts.models import (
     User,
 )
 from accounts.models.folded_names import fold_name
+from accounts.models.profile_words import SOURCE_COLUMNS, join_profile_words
 from accounts.profiles import Profile, check_profile, dump_fields, is_unchanged
 from accounts.services.admission import withdraw_invitations
 from accounts.services.auth.revocations import revoke
@@ -74,6 +75,9 @@ def update_profile(*, user_id: int, by_staff: bool = False, **changes: Unpack[Pr
         check_profile(**cast(Profile, new_values))
         if "display_name" in changed_names:
             columns["folded_name"] = fold_name(columns["display_name"])
+        if not changed_names.isdisjoint(SOURCE_COLUMNS):
+            texts = (columns.get(name, getattr(user, name)) for name in SOURCE_COLUMNS)
+            columns["profile_words"] = join_profile_words(*texts)
         if "locked" in changed_names:
             if changes["locked"]:
                 # The cached `locked` flag decides who may see the user's next tweet, so it must not

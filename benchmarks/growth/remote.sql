@@ -25,9 +25,9 @@ ANALYZE person, post, outward, inward;
 
 UPDATE accounts_user SET federates_from = 1;
 INSERT INTO accounts_user (id, username, email, handle, url, display_name, folded_name, created_at,
-  num_tweets, num_followers, num_following)
+  hides_from_search, num_tweets, num_followers, num_following)
 SELECT rid(n), '~' || rid(n), n || '@remote.invalid', name || '@' || domain, uri_of(n), initcap(name),
-  name, at(rid(n)), $T, coalesce(o.c, 0), coalesce(i.c, 0) FROM person
+  name, at(rid(n)), true, $T, coalesce(o.c, 0), coalesce(i.c, 0) FROM person
 LEFT JOIN (SELECT n, count(*) c FROM outward GROUP BY 1) o USING (n)
 LEFT JOIN (SELECT n, count(*) c FROM inward GROUP BY 1) i USING (n) ORDER BY n;
 INSERT INTO accounts_persondomain (user_id, domain) SELECT rid(n), domain FROM person;

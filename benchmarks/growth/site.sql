@@ -69,10 +69,11 @@ CREATE TEMP TABLE follow AS SELECT tid(floor(random() * $T)::int) + row_number()
 ) f WHERE a <> b;
 ANALYZE liked, follow;
 
-INSERT INTO accounts_user (id, username, email, display_name, folded_name, bio, password, created_at,
+INSERT INTO accounts_user (id, username, email, display_name, folded_name, bio, profile_words, password, created_at,
   locked, is_staff, is_superuser, two_factor, avatar, num_tweets, num_followers, num_following)
 SELECT uid(n), name_of(n), name_of(n) || '@example.com', shown, lower(shown),
-  'Writes about this and that.', '$PASSWORD', at(uid(n)), n = 2, n = 7, n = 7, n >= 10 AND n % 5 = 0,
+  'Writes about this and that.', ' writes about this and that', '$PASSWORD', at(uid(n)),
+  n = 2, n = 7, n = 7, n >= 10 AND n % 5 = 0,
   CASE WHEN n % 2 = 1 THEN picture(uid(n) + 1) ELSE '' END, coalesce(t.c, 0), coalesce(b.c, 0), coalesce(a.c, 0)
 FROM generate_series(1, $N) n CROSS JOIN LATERAL
   initcap(rtrim(name_of(n), '0123456789') || ' ' || translate((n * 7919 % 99991)::text, '0123456789', 'aeiolmnrst')) shown

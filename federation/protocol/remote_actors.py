@@ -110,6 +110,7 @@ def _read_profile(document: Json, uri: str, *, is_bot: bool) -> RemoteProfile:
         fields=tuple(islice(_read_fields(document), constants.MAX_PROFILE_FIELDS)),
         locked=get_flag(document, "manuallyApprovesFollowers"),
         bot=is_bot,
+        hides_from_search=not get_flag(document, "indexable"),
     )
 
 

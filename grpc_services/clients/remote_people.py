@@ -3,6 +3,7 @@
 Each of them refuses a local user.
 """
 
+from collections.abc import Collection
 from typing import Literal, NamedTuple
 
 from common.errors import no_such
@@ -10,6 +11,7 @@ from common.fediverse.handles import is_handle
 from common.limits import media as media_limits
 from grpc_services import permissions
 from grpc_services.clients import accounts, enforcement, media, tweets
+from grpc_services.clients.calls import MAX_IDS
 from grpc_services.rpcs import rpc
 
 MAX_AVATAR_BYTES = 8 * media_limits.MEGABYTE
@@ -26,6 +28,7 @@ class RemoteProfile(NamedTuple):
     fields: tuple[accounts.ProfileField, ...]
     locked: bool
     bot: bool
+    hides_from_search: bool = True  # the actor is not `indexable`
     emojis: str = ""  # as `emojis.dump` writes them
 
 
@@ -47,6 +50,11 @@ def delete_user(*, user_id: int) -> None:
 @rpc(accounts.SERVICE, idempotent=True)
 def delete_if_unrelated(*, user_id: int) -> bool:
     """Deletes the person and returns true, unless they are suspended or related to a user."""
+
+
+@rpc(accounts.SERVICE, idempotent=True, batch=MAX_IDS)
+def find_indexable(user_ids: Collection[int]) -> set[int]:
+    """Returns the remote people who let their posts be searched, even if they are suspended."""
 
 
 def set_avatar(image: bytes, *, user_id: int) -> None:

@@ -115,6 +115,11 @@ def find_posts(uris: Collection[str]) -> list[KnownPost]:
 
 
 @rpc(tweets.SERVICE, idempotent=True)
+def list_entry_ids(user_id: int, *, before_id: int, limit: int) -> list[int]:
+    """Returns the ids of all the person's posts and reposts below `before_id`, highest first."""
+
+
+@rpc(tweets.SERVICE, idempotent=True)
 def set_pins(tweet_ids: Sequence[int], *, user_id: int) -> bool:
     """Replaces the person's pins, the first on top. Returns whether they have changed."""
 

@@ -129,7 +129,7 @@ def serialize_account(user: User, site: str) -> Account:
         "locked": user["locked"],
         "bot": user["bot"],
         "discoverable": None,
-        "indexable": "@" not in name and not user["hides_from_search"],
+        "indexable": not user["hides_from_search"],
         "group": False,
         "created_at": user["created_at"],
         "note": html.render_paragraphs(user["bio"], site),

@@ -58,7 +58,9 @@ def find(call: Call) -> Results:
             results["statuses"] = serialize_tweets(call, posts[window])
         return results
     if type in (None, "accounts"):
-        results["accounts"] = _find_accounts(call, text, STATUS_PAGE_SIZES)
+        # Apps complete a mention with `type=accounts`, so that search reads only names.
+        profiles = not (type or text.startswith("@") or ":" in text)
+        results["accounts"] = _find_accounts(call, text, STATUS_PAGE_SIZES, profiles=profiles)
     if type in (None, "hashtags") and call.viewer_id and 0 < len(text) <= _MAX_TAG_LENGTH:
         names = tweets.search_tags(text, limit=MAX_LIMIT)["names"]
         results["hashtags"] = serialize_tags(
@@ -80,7 +82,9 @@ def _read_window(call: Call, limits: PageSizes) -> slice:
     return slice(offset, offset + read_limit(call, limits))
 
 
-def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
+def _find_accounts(
+    call: Call, text: str, limits: PageSizes, *, profiles: bool = False
+) -> list[Account]:
     if query := federation.find_remote_query(text):
         people, _ = _find_remote(call, query)
         return serialize_accounts(people[_read_window(call, limits)], call.site)
@@ -99,7 +103,9 @@ def _find_accounts(call: Call, text: str, limits: PageSizes) -> list[Account]:
     following = bool(call.params.flag("following"))
     users = []
     if call.viewer_id:
-        users = accounts.search_people(words, min(window.stop, MAX_LIMIT), following)["users"]
+        users = accounts.search_people(words, min(window.stop, MAX_LIMIT), following, profiles)[
+            "users"
+        ]
     if name and not following and name.lower() not in (user["username"].lower() for user in users):
         with suppress(NotFound):  # apps find a blocked user this way, to unblock them
             named_user = accounts.get_user(name)["user"]

@@ -70,6 +70,16 @@ class AuthorSliced(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class IndexableSliced(Event):
+    """Tells the search service to add or remove more of a remote person's posts."""
+
+    routing_key = "search.indexable_sliced"
+    id: int  # the person's
+    before_id: int  # posts with this id or greater are done
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class AuthorCheckDeferred(Event):
     """Tells the search service to check the authors of these tweets.
 
@@ -80,6 +90,7 @@ class AuthorCheckDeferred(Event):
     ids: tuple[int, ...]
     user_ids: tuple[int, ...]  # their authors, each once
     at: datetime
+    is_remote: bool = False  # they are remote posts, which are not indexed before the check
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -37,6 +37,7 @@ class TweetImported(Event):
     counting_ids: tuple[int, ...]  # earlier tweets that these tweets reply to or quote
     at: datetime
     num_messages: int = 0  # the direct messages among `ids`
+    is_remote: bool = False  # they are old posts from another server
 
 
 @dataclass(frozen=True, kw_only=True)

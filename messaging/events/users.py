@@ -64,6 +64,15 @@ class UserLimited(Event):
 
 
 @dataclass(frozen=True, kw_only=True)
+class IndexableChanged(Event):
+    """A remote person has allowed or forbidden searches of their posts."""
+
+    routing_key = "user.indexable_changed"
+    id: int
+    at: datetime
+
+
+@dataclass(frozen=True, kw_only=True)
 class StaffActed(Event):
     """A member of staff acted on an account in the admin, outside the moderation queue."""
 

@@ -57,14 +57,10 @@ def rewrite(ids: Sequence[int]) -> None:
 
 
 def _find_surplus(ids: Collection[int], *, is_restricted: bool) -> dict[int, str]:
-    """Returns the ids without a tweet that belongs in this index.
-
-    Reposts and remote posts are never indexed.
-    """
-    visibilities = routing.RESTRICTED_VISIBILITIES if is_restricted else (PUBLIC,)
+    """Returns the ids without a tweet that belongs in this index."""
     existing = {
         tweet.id
         for tweet in tweets.get_tweets(ids)
-        if tweet.reposted_by_id is None and tweet.visibility in visibilities and not tweet.url
+        if routing.has_document(tweet) and (tweet.visibility != PUBLIC) == is_restricted
     }
     return {id: SURPLUS for id in ids if id not in existing}

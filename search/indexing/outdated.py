@@ -13,6 +13,7 @@ import logging
 from datetime import datetime, timedelta
 from itertools import batched
 
+from django.conf import settings
 from django.core.cache import cache
 from django.utils import timezone
 
@@ -23,7 +24,7 @@ from grpc_services.clients import tweets
 from grpc_services.clients.calls import MAX_IDS
 from messaging import periodic
 from messaging.pairing.rules import Mismatch
-from search.index import CREATED_VERSION, index
+from search.index import CREATED_VERSION, TOMBSTONE_RETENTION, index
 from search.indexing import pairing, routing
 from search.indexing.audit import recheck, rewrite
 from search.indexing.rebuild import documents_of
@@ -67,6 +68,8 @@ def rewrite_outdated() -> bool:
             return True
         _rewrite_documents()
         _compare_new_tweets()
+        if settings.FEDERATES:  # each pruned remote post leaves a tombstone
+            index().delete_tombstones(timezone.now() - TOMBSTONE_RETENTION)
     except Mismatch as mismatch:
         log.error("%s", mismatch)
         SITE_MISMATCHES.labels(mismatch.backend).inc()

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Sequence
 
 from common.errors import Unavailable
 from common.resilience.backoff import waits
-from grpc_services.clients import accounts, tweets
+from grpc_services.clients import accounts, remote_people, tweets
 from grpc_services.clients.accounts import HiddenUsers
 from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.tweets import PUBLIC, Tweet
@@ -61,7 +61,9 @@ def _load_page(rebuilds: _Rebuilds, *, after_id: int | None) -> Sequence[Tweet]:
         documents = documents_of(page, version=CREATED_VERSION)
         for is_restricted, index_rebuild in rebuilds.items():
             index_rebuild.load(
-                document for document in documents if document.is_restricted == is_restricted
+                document
+                for document in documents
+                if document.is_restricted == is_restricted and not document.is_blank
             )
     return page
 
@@ -88,7 +90,7 @@ def _abandon(index_rebuild: Rebuild) -> None:
 
 
 def documents_of(page: Sequence[Tweet], *, version: int | None = None) -> list[Document]:
-    """Returns the local tweets' documents. A public tweet is hidden if its author is hidden."""
+    """Returns the tweets' documents. A public tweet is hidden if its author is hidden."""
     hidden = accounts.find_hidden({tweet.user_id for tweet in page}, with_limited=True)
     return _documents(page, hidden, hidden.as_of_us if version is None else version)
 
@@ -105,8 +107,14 @@ def read_documents(tweet_ids: Collection[int]) -> list[Document]:
 
 
 def _documents(page: Sequence[Tweet], hidden: HiddenUsers, version: int) -> list[Document]:
+    """Asks who is indexable only now, so that the response is not older than the version."""
+    page = [tweet for tweet in page if routing.has_document(tweet)]
+    remote_ids = {tweet.user_id for tweet in page if tweet.url}
+    unindexable_ids = remote_ids - remote_people.find_indexable(remote_ids)
     return [
-        Document(
+        _blank_document(tweet, version)
+        if tweet.user_id in unindexable_ids
+        else Document(
             id=tweet.id,
             user_id=tweet.user_id,
             content=tweet.content,
@@ -120,7 +128,16 @@ def _documents(page: Sequence[Tweet], hidden: HiddenUsers, version: int) -> list
             is_restricted=tweet.visibility != PUBLIC,
         )
         for tweet in page
-        if tweet.visibility in (PUBLIC, *routing.RESTRICTED_VISIBILITIES)
-        and tweet.reposted_by_id is None
-        and not tweet.url
     ]
+
+
+def _blank_document(tweet: Tweet, version: int) -> Document:
+    return Document(
+        id=tweet.id,
+        user_id=0,
+        content="",
+        created_at=tweet.created_at,
+        traits=traits.BLANK,
+        version=version,
+        hidden=True,
+    )

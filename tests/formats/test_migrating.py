@@ -82,6 +82,25 @@ def test_the_rows_that_older_processes_left_beside_format_7_are_completed(
     assert database.query("SELECT user_id, host FROM federation_exclusion") >= holders > set()
 
 
+def test_an_upgrade_reads_the_bios_and_takes_no_remote_person_for_indexable(
+    load: Callable[[int], Database],
+) -> None:
+    database = load(7)
+    database.query(
+        "UPDATE accounts_user SET bio = 'Übt Oboe.', long_bio = '', location = '', fields = '' "
+        "WHERE username = 'alice'"
+    )
+
+    database.migrate()
+
+    assert database.query("SELECT profile_words FROM accounts_user WHERE username = 'alice'") == {
+        (" ubt oboe uebt",)
+    }
+    assert database.query(
+        "SELECT hides_from_search FROM accounts_user WHERE handle IS NOT NULL"
+    ) == {(True,)}
+
+
 def test_an_index_that_an_interrupted_upgrade_left_is_built_again(
     load: Callable[[int], Database], vendor: Vendor
 ) -> None:

@@ -6,6 +6,7 @@ from typing import cast, get_args
 from common.errors import Forbidden, Invalid, Malformed, NotFound
 from common.ids import MAX_ID
 from grpc_services.clients import emojis, remote_images, remote_people, remote_tweets, sharing
+from grpc_services.clients.calls import MAX_IDS
 from grpc_services.clients.remote_images import Outcome, UploadResult, WantedImage
 from grpc_services.clients.remote_people import require_remote
 from grpc_services.clients.remote_tweets import KnownPost, RemotePost
@@ -19,7 +20,7 @@ from grpc_services.domain.constants import (
     VISIBILITIES,
 )
 from grpc_services.domain.full_texts import MAX_WARNING_LENGTH
-from grpc_services.requests import check_no_nul, check_option, check_size
+from grpc_services.requests import check_no_nul, check_option, check_size, read_limit
 from messaging import wakeup
 from tweets import services
 from tweets.rules.polls import check_remote_poll
@@ -87,6 +88,12 @@ def delete_tweet(uri: str, *, user_id: int, frees_uri: bool = False) -> None:
 def find_posts(uris: Collection[str]) -> list[KnownPost]:
     check_no_nul("uris", uris)
     return remote.find_by_uris(uris)
+
+
+@remote_tweets.list_entry_ids.implement
+def list_entry_ids(user_id: int, *, before_id: int, limit: int) -> list[int]:
+    limit = read_limit(limit, default=MAX_IDS, maximum=MAX_IDS)
+    return remote.list_entry_ids(user_id, before_id=before_id, limit=limit)
 
 
 @remote_tweets.get_uris.implement

@@ -133,7 +133,8 @@ def _find_people(query: str, limit: int) -> list[User]:
         query = drop_own_host(query)
     if len(query) > _MAX_NAME_LENGTH or query.startswith(("#", "-")):
         return []
-    return list(accounts.search_people(query, limit=limit)["users"])
+    has_operator = ":" in query  # `from:bob` must not find a bio with "from" and "Bob"
+    return list(accounts.search_people(query, limit=limit, profiles=not has_operator)["users"])
 
 
 def _remove_recent_searches(request: Request) -> HttpResponse:

@@ -1,4 +1,4 @@
-"""The list of a members-only site's members."""
+"""The list of a members-only site's members, and its search."""
 
 from django.http import HttpResponse
 from django.utils.translation import gettext as _
@@ -9,18 +9,27 @@ from web.pages.decorators import signed_in
 from web.pages.rendering import render_list
 from web.visitors import Request
 
+_MAX_QUERY_LENGTH = 50
+
 
 @signed_in
 def members(request: Request) -> HttpResponse:
-    listing = accounts.list_directory_by_name(cursor=request.GET.get("cursor"), limit=MAX_LIMIT)
+    query, cursor = request.GET.get("q", "").strip()[:_MAX_QUERY_LENGTH], request.GET.get("cursor")
+    if query:
+        listing = accounts.search_directory(query)
+        empty_text = _("Nobody has these words in their name or profile.")
+    else:
+        listing = accounts.list_directory_by_name(cursor=cursor, limit=MAX_LIMIT)
+        empty_text = _("Nobody here wants to be listed.")
     return render_list(
         request,
-        "people.html",
+        "members.html",
         "people_part.html",
         cursor=listing["next"],
         users=listing["users"],
         title=_("Members"),
-        empty_text=_("Nobody here wants to be listed."),
+        empty_text=empty_text,
+        words=query,
         back="/home",
         kind="members",
     )

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
+from datetime import datetime
 from functools import cached_property
 from itertools import batched
 from typing import Any
@@ -13,6 +14,7 @@ from elasticsearch.dsl import connections
 from common.errors import Unavailable
 from common.http.pagination import Page
 from common.ids import parse_id
+from common.times import format_time
 from search import documents
 from search.backends.elasticsearch import bulk, sources
 from search.backends.elasticsearch.client import (
@@ -140,6 +142,15 @@ class ElasticsearchIndex:
             id = parse_id(str(source.get("id")))
             if id is not None:
                 yield id
+
+    def delete_tombstones(self, before: datetime) -> None:
+        is_old = {"range": {"deleted_at": {"lt": format_time(before)}}}
+        matching = {"bool": {"filter": [is_old, {"term": {"hidden": True}}]}}
+        tombstones = sources.scan(self.background_client, self._name, matching)
+        for batch in batched(tombstones, bulk.BATCH_SIZE):
+            operations = [{"delete": {"_id": source["id"]}} for source in batch]
+            with translate_errors():  # the next call finds any tombstone that this one leaves
+                self.background_client.bulk(index=self._name, operations=operations)
 
     def rebuild(self) -> ElasticsearchRebuild:
         self.prepare()

@@ -4,12 +4,13 @@ import math
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
+from datetime import datetime
 from itertools import batched
 from pathlib import Path
 
 from common import embedded_backends
 from common.http.pagination import Page, cut_page
-from common.times import from_ms
+from common.times import from_ms, to_ms
 from search.backends.sqlite import damage, snapshots
 from search.backends.sqlite.database import Database
 from search.backends.sqlite.hits import Source, find_newest, rank, read_hits
@@ -153,6 +154,12 @@ class SqliteIndex:
             if len(rows) < BATCH_SIZE:
                 return
             after = rows[-1][0]
+
+    def delete_tombstones(self, before: datetime) -> None:
+        with self._database.write() as connection:
+            connection.execute(
+                "DELETE FROM entries WHERE user_id IS NULL AND deleted_ms < ?", (to_ms(before),)
+            )
 
     def rebuild(self) -> SqliteRebuild:
         return SqliteRebuild(self._database)

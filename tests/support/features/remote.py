@@ -15,9 +15,19 @@ from grpc_services.clients.remote_tweets import RemoteMention, RemotePost
 from tweets.models import Tweet
 
 
-def make_remote_user(handle: str = "dora@far.example", *, locked: bool = False) -> User:
+def make_remote_user(
+    handle: str = "dora@far.example", *, locked: bool = False, is_indexable: bool = False
+) -> User:
     id, (name, host) = new_id(), handle.split("@")
-    profile = RemoteProfile(f"https://{host}/@{name}", name.title()[:50], "", (), locked, bot=False)
+    profile = RemoteProfile(
+        f"https://{host}/@{name}",
+        name.title()[:50],
+        "",
+        (),
+        locked,
+        bot=False,
+        hides_from_search=not is_indexable,
+    )
     remote_people.save_user(profile, user_id=id, handle=handle)
     return User.objects.get(id=id)
 

@@ -56,6 +56,7 @@ accounts.Calls/own_data.get_rows                     401     found    none     n
 accounts.Calls/remote_people.attach_avatar           401     denied   denied   denied     denied
 accounts.Calls/remote_people.delete_if_unrelated     401     denied   denied   denied     denied
 accounts.Calls/remote_people.delete_user             401     denied   denied   denied     denied
+accounts.Calls/remote_people.find_indexable          401     none     none     none       none
 accounts.Calls/remote_people.move                    401     denied   denied   denied     denied
 accounts.Calls/remote_people.save_user               401     denied   denied   denied     denied
 accounts.Calls/remote_people.set_move_notice         401     denied   denied   denied     denied
@@ -137,6 +138,7 @@ tweets.Calls/remote_tweets.detach_quote              401     denied   denied   d
 tweets.Calls/remote_tweets.find_posts                401     none     none     none       none
 tweets.Calls/remote_tweets.find_users_with_content   401     found    none     none       none
 tweets.Calls/remote_tweets.get_uris                  401     none     none     none       none
+tweets.Calls/remote_tweets.list_entry_ids            401     found    none     none       none
 tweets.Calls/remote_tweets.save_tweet                401     denied   denied   404        denied
 tweets.Calls/remote_tweets.save_tweets               401     none     none     none       none
 tweets.Calls/remote_tweets.set_pins                  401     denied   denied   404        denied

@@ -227,7 +227,11 @@ def _write_old(tweet: TweetRecord, source: _Source) -> int:
             parent.save(update_fields=["num_replies", "last_reply_id"])
         drop_after_commit("tweets", Change(entries=[*parents]))
         event = TweetImported(
-            user_id=tweet.user_id, ids=(id,), counting_ids=(*parents,), at=timezone.now()
+            user_id=tweet.user_id,
+            ids=(id,),
+            counting_ids=(*parents,),
+            at=timezone.now(),
+            is_remote=True,
         )
         publish(event, service="tweets")
         images.request_images(source.files, tweet_id=id, user_id=tweet.user_id)

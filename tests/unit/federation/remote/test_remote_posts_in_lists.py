@@ -79,7 +79,9 @@ def test_remote_posts_neither_trend_nor_use_up_the_scan(reader, author, bob, mon
 
 @pytest.mark.parametrize("is_rebuilt", [False, True])
 @pytest.mark.usefixtures("empty_index")
-def test_remote_posts_are_not_indexed(reader, author, drain, is_rebuilt):
+def test_the_posts_of_people_who_are_not_indexable_are_not_indexed(
+    reader, author, drain, is_rebuilt
+):
     local_id = reader.post("snow")
     make_remote_tweet(author, "snow")
     make_remote_tweet(author, "snow", visibility="followers")

@@ -27,6 +27,7 @@ from messaging.events import (
     UserRestored,
     UserSuspended,
 )
+from messaging.models import OutboxEvent
 from messaging.relay import relay_all
 from messaging.worker import Delivery
 from search.handlers import SLICES, WORKER
@@ -34,6 +35,7 @@ from search.index import index
 from search.indexing import audit
 from tests.support.channels import outage_of
 from tests.support.factories import TweetFactory, UserFactory
+from tests.support.features.remote import make_remote_tweet, make_remote_user
 from tests.support.features.search import INDEX, Write, document, found_ids
 from tests.support.fixture_types import Drain
 from tests.support.servers.proxy import Proxy
@@ -290,6 +292,24 @@ def test_a_hidden_authors_tweet_from_an_outage_of_accounts_is_hidden_afterwards(
 
     assert set(found_ids("hello")) == {his.id, later.id}
     assert audit.recheck([hers.id, his.id, later.id]) == {}
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_remote_post_waits_for_accounts_without_holding_up_others(
+    drain: Drain, refresh: Callable[[], None], settings: Any
+) -> None:
+    post = make_remote_tweet(make_remote_user(is_indexable=True))
+    event = tweet_created(post, [])
+
+    with outage_of("accounts", settings):
+        assert deliver((event.routing_key, encode(event).encode())) == set()
+        refresh()
+        assert found_ids("hello") == []
+    OutboxEvent.objects.filter(routing_key=event.routing_key).delete()
+    drain()
+    refresh()
+
+    assert found_ids("hello") == [post.id]
 
 
 @pytest.mark.django_db(transaction=True)
