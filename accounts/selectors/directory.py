@@ -2,11 +2,12 @@
 
 from collections.abc import Sequence
 
-from django.db.models import Exists, F, OuterRef, QuerySet
+from django.db.models import Exists, F, OuterRef
 from django.db.models.functions import Lower
 
 from accounts.models import Preferences, User
 from accounts.models.name_words import SHOWN_NAME
+from accounts.models.user_queries import UserQuerySet
 from accounts.selectors.people import Person, get_people, without_blocked
 from common.ids import parse_id
 
@@ -43,7 +44,7 @@ def list_in_order(viewer_id: int, *, order: str, offset: int, limit: int) -> lis
     return load_in_order(list(ids[offset : offset + limit]), viewer_id)
 
 
-def select_listed(viewer_id: int) -> QuerySet[User]:
+def select_listed(viewer_id: int) -> UserQuerySet[User]:
     opted_out = Preferences.objects.filter(user_id=OuterRef("id"), discoverable=False)
     users = User.objects.members().filter(~Exists(opted_out), limited=False)
     return without_blocked(users, side="id", viewer_id=viewer_id)

@@ -8,7 +8,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Literal
 
-from django.db.models import BigIntegerField, Exists, Model, OuterRef, Q, QuerySet, Subquery
+from django.db.models import BigIntegerField, Exists, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
@@ -152,9 +152,7 @@ def _empty_profile(user_id: int, username: str) -> User:
     )
 
 
-def without_blocked[Row: Model](
-    rows: QuerySet[Row], *, side: str, viewer_id: int | None
-) -> QuerySet[Row]:
+def without_blocked[Rows: QuerySet[Any]](rows: Rows, *, side: str, viewer_id: int | None) -> Rows:
     """Leaves out the rows whose column `side` has a user who blocks the viewer or is blocked."""
     if viewer_id is None:
         return rows

@@ -112,6 +112,9 @@ def talk(emil: Visitor, fay: Visitor, look: Look) -> None:
     emil.page.get_by_role("link", name="Members").click()
     expect(emil.page.locator("main .who small")).to_have_text(["@dora", "@emil", "@fay"])
     look(emil, "members")
+    emil.page.get_by_label("Search names and profiles").fill("fay")
+    emil.page.keyboard.press("Enter")
+    expect(emil.page.locator("main .who small")).to_have_text(["@fay"])
 
 
 def find_a_date(emil: Visitor, fay: Visitor, look: Look) -> None:
