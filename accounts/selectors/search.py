@@ -92,7 +92,10 @@ def _match_profiles(text: str, viewer_id: int, only_followed: bool) -> list[int]
     It leaves out the members who do not want to be discovered, or who hide from searches.
     """
     users = select_listed(viewer_id).filter(hides_from_search=False)
-    queries = [_among_followed(users.with_profile_words(text, uses_index=False), viewer_id)]
+    unindexed_matches = users.with_profile_words(text, uses_index=False)
+    if unindexed_matches.query.is_empty():  # PostgreSQL refuses the NULL of such a subquery
+        return []
+    queries = [_among_followed(unindexed_matches, viewer_id)]
     if not only_followed:
         queries.append(users.with_profile_words(text))
     ids: list[int] = []
