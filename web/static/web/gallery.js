@@ -8,7 +8,7 @@ export function startGalleries() {
   const main = document.querySelector("main");
   watchVideos();
   new MutationObserver(watchVideos).observe(main, { childList: true, subtree: true });
-  main.addEventListener("error", ({ target }) => target.closest(".gallery, audio") && import("./expired_files.js").then(({ reloadCard }) => reloadCard(target, target.src), () => {}), true);
+  main.addEventListener("error", ({ target }) => target.matches(".emoji") ? target.replaceWith(target.alt) : target.closest(".gallery, audio") && import("./expired_files.js").then(({ reloadCard }) => reloadCard(target, target.src), () => {}), true);
   main.addEventListener("play", ({ target }) => target.matches("audio") && import("./sounds.js").then(({ keep }) => keep(target), () => {}), true);
   // The installed iPhone app has no way back from a document (WebKit bug 236943).
   main.addEventListener("click", (event) => {
