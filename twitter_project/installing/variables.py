@@ -38,7 +38,9 @@ _DOMAIN_PATTERN = re.compile(rf"localhost|(?=.{{,253}}$)({_LABEL}\.)+(?=[a-z]){_
 # If these variables are set in the shell, `init` uses them. They are copied to `.env`, so that the
 # systemd service uses the same values.
 _PATH_VARIABLES = ("DATA_DIR", "MEDIA_DIR", "BACKUP_DIR", "TLS_CA_FILE")
-_INHERITED_VARIABLES = re.compile(r"PORT|WEB_WORKERS|S3_\w+|OIDC_\w+|PASSWORD_LOGIN|SESSION_DAYS")
+_INHERITED_VARIABLES = re.compile(
+    r"PORT|WEB_WORKERS|S3_\w+|OIDC_\w+|PASSWORD_LOGIN|SESSION_DAYS|TWEET_LENGTH"
+)
 
 
 def ask(questions: Questions) -> dict[str, str]:
@@ -137,8 +139,8 @@ def _ask_for_audience(questions: Questions, domain: str) -> dict[str, str]:
     """Returns the variables for who reads the site. Federation is final, so it is not suggested."""
     mode = find_federation(questions)
     if mode in (None, "off") and _ask_members_only(questions):
-        # Some members of a club come only once a month.
-        return {"MEMBERS_ONLY": "on", "SESSION_DAYS": "90"}
+        # Some members of a club come only once a month, and its notices are long.
+        return {"MEMBERS_ONLY": "on", "SESSION_DAYS": "90", "TWEET_LENGTH": "2000"}
     if mode is None and domain != "localhost" and not _is_script(questions):
         question = (
             "May people on other servers, such as Mastodon, follow your users? The domain can then "

@@ -49,6 +49,7 @@ def test_a_new_site_is_closed_and_has_only_the_secrets_that_it_needs() -> None:
         "SITE_NAME": "example.com",
         "MEMBERS_ONLY": "on",
         "SESSION_DAYS": "90",
+        "TWEET_LENGTH": "2000",
         "REGISTRATION": "closed",
         "LINK_PREVIEWS": "on",
         "EMAIL_URL": f"smtp+tls://dora%40example.com:{encoded}@mail.example.com",
@@ -64,6 +65,12 @@ def test_a_script_chooses_the_readers_by_the_flag_or_the_variable() -> None:
     assert "MEMBERS_ONLY" not in variables.ask(given(MEMBERS_ONLY="off"))
     assert variables.ask(given(members_only=True))["MEMBERS_ONLY"] == "on"
     assert variables.ask(given(MEMBERS_ONLY="true"))["MEMBERS_ONLY"] == "on"
+
+
+def test_only_a_members_only_site_gets_long_posts_unless_the_shell_says_otherwise() -> None:
+    assert variables.ask(given(members_only=True))["TWEET_LENGTH"] == "2000"
+    assert variables.ask(given(members_only=True, TWEET_LENGTH="500"))["TWEET_LENGTH"] == "500"
+    assert "TWEET_LENGTH" not in variables.ask(given(members_only=False))
 
 
 def test_members_stay_logged_in_for_90_days_unless_the_shell_says_otherwise() -> None:
