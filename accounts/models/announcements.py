@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy
 
 from accounts.models.owned import Keyed
 from accounts.models.users import User
+from common.text.markdown import strip_markup
 
 
 class AnnouncementQuerySet(models.QuerySet["Announcement"]):
@@ -34,7 +35,7 @@ class Announcement(Keyed):
         verbose_name_plural = gettext_lazy("announcements")
 
     def __str__(self) -> str:
-        return Truncator(self.text).chars(60)
+        return Truncator(strip_markup(self.text) or self.text).chars(60)
 
 
 class AnnouncementRead(models.Model):

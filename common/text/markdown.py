@@ -105,6 +105,15 @@ def list_rules(text: str) -> tuple[str, ...]:
     return tuple("\n".join(lines) for lines in items if lines) or tuple(paragraphs)
 
 
+def strip_markup(text: str) -> str:
+    """Returns the words that a reader sees, on one line."""
+    blocks = (
+        _to_plain_text(token.children) if token.children else token.content
+        for token in _parser.parse(text)
+    )
+    return " ".join(" ".join(blocks).split())
+
+
 def _iterate_unlinked_text(block: Token) -> Iterator[Token]:
     link_depth = 0
     for token in block.children or ():

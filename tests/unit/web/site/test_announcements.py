@@ -9,6 +9,7 @@ from selectolax.lexbor import LexborHTMLParser
 
 from accounts import services
 from accounts.models import Announcement, AnnouncementRead, User
+from tests.support.factories import UserFactory
 from tests.support.fixture_types import Drain, SignIn
 from tests.support.visitors.third_party import app_of
 from tests.unit.web.conftest import Visit
@@ -148,3 +149,19 @@ def test_an_app_gets_absolute_links(alice: User) -> None:
     [announcement] = app_of(alice).get("announcements")
 
     assert announcement["content"].count('href="http') == 2
+
+
+@pytest.mark.parametrize(
+    ("text", "name"),
+    [
+        ("# Party\n\n- on **Friday**\n- [here](/about) <q>", "Party on Friday here &lt;q&gt;"),
+        ("**" + "long " * 20 + "end**", "long " * 11 + "long…"),
+        ("---", "---"),
+    ],
+)
+def test_the_admin_names_it_without_markup(text: str, name: str, db: None) -> None:
+    Announcement.objects.create(text=text)
+    client = Client()
+    client.force_login(UserFactory.create(is_staff=True, is_superuser=True))
+
+    assert f">{name}</a>" in client.get(ADMIN).text
