@@ -219,6 +219,7 @@ FORMS = [
     path("settings/filters", filters.overview, name="settings_filters"),
     path("settings/filters/<int:filter_id>", filters.edit, name="edit_filter"),
     path("settings/password", account.password, name="settings_password"),
+    path("settings/apps/token", apps.make_token, name="make_token"),
     path("settings/username", account.username, name="settings_username"),
     path("settings/sessions", account.sessions, name="settings_sessions"),
     path("settings/security/app", security.add_authenticator, name="add_authenticator"),

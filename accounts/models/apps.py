@@ -23,7 +23,8 @@ class App(models.Model):
     # the widest scopes that it may request: names from `common.tokens.scopes`, separated by spaces
     scope = models.TextField()
     # True once a token has been issued. Such an app is never pruned, because clients store their
-    # credentials and do not register again.
+    # credentials and do not register again. It stays false for a bot's app, which ends with its
+    # only grant.
     was_used = models.BooleanField(default=False)
 
     class Meta:

@@ -5,6 +5,7 @@ from accounts.operations.apps import (
     decide_app_request,
     issue_app_token,
     list_apps,
+    make_bot_token,
     open_app_session,
     read_app_request,
     register_app,

@@ -6,6 +6,7 @@ from django.conf import settings
 
 from accounts import permissions, selectors, serializers, services
 from accounts.models import App, Grant
+from accounts.operations.shared import session_of
 from accounts.selectors.auth.apps import digest_of
 from common.ids import created_at, require_id
 from common.tokens.scopes import DEFAULT
@@ -39,6 +40,21 @@ def remove_app(caller: SignedIn, app_id: str) -> None:
     Its tokens stop working within five seconds. The request also succeeds if the app has no access.
     """
     services.remove_app(user_id=caller.viewer_id, app_id=require_id(app_id, "app"))
+
+
+@operation("POST", internal=True, rate="login", body=serializers.BotTokenBody)
+def make_bot_token(
+    caller: SignedIn, name: str, scopes: list[str], key: str, password: str | None = None
+) -> Json:
+    token = services.make_bot_token(
+        session_of(caller),
+        name=name,
+        scope=" ".join(scopes),
+        key=key,
+        password=password,
+        ip_address=caller.address,
+    )
+    return {"token": token}
 
 
 @operation("POST", internal=True, rate="app", body=serializers.AppBody)

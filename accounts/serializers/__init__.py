@@ -5,6 +5,7 @@ from accounts.serializers.apps import (
     AllowedAppsAnswer,
     AppBody,
     AppTokenBody,
+    BotTokenBody,
     DecisionBody,
     OAuthBody,
     RegisterByAppBody,

@@ -11,9 +11,12 @@ from common.http.serializers import (
     FlagField,
     LineField,
     ListField,
+    OwnPasswordField,
     StrictSerializer,
     TextField,
 )
+from common.idempotency import MAX_KEY_LENGTH
+from common.tokens.scopes import is_scope
 from hydration.fields import ID, TEXT, TEXTS, TIME, Field, ShapeSerializer
 
 ALLOWED_APP = (
@@ -45,6 +48,19 @@ class AppBody(StrictSerializer):
             # Only programs get this error.
             raise serializers.ValidationError("must be an http or https URL")
         return text
+
+
+class BotTokenBody(StrictSerializer):
+    name = LineField(max_length=MAX_APP_NAME_LENGTH)
+    scopes = ListField(child=TextField(max_length=30), allow_empty=False, max_length=40)
+    key = TextField(max_length=MAX_KEY_LENGTH)
+    password = OwnPasswordField()
+
+    def validate_scopes(self, names: list[str]) -> list[str]:
+        if not all(map(is_scope, names)):
+            # Only programs get this error.
+            raise serializers.ValidationError("must be scopes, such as read")
+        return list(dict.fromkeys(names))
 
 
 class OAuthBody(StrictSerializer):

@@ -9,6 +9,7 @@ from accounts.services.announcements import (
 )
 from accounts.services.auth.apps import (
     create_grant,
+    make_bot_token,
     open_app_session,
     prune_apps,
     register_app,

@@ -40,6 +40,7 @@ SIGNED_IN = [
     "/settings/auto-deletion", "/settings/auto-deletion?after_days=30", "/settings/username",
     "/settings/data", "/blocks", "/@bob/block", "/@bob/unfollow",
     "/report", "/@bob/report", "/@bob/report?sent=1", "/settings/moderation",
+    "/settings/apps/token",
     "/welcome", "/settings/apps", "/settings/security", "/settings/sessions", "/login/confirm",
 ]  # fmt: skip
 

@@ -8,7 +8,7 @@ import secrets
 from collections.abc import Sequence
 from datetime import timedelta
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
@@ -17,9 +17,10 @@ from accounts.auth import tokens
 from accounts.models import App, AppCode, Grant, User
 from accounts.selectors.auth.apps import digest_of, get_grant
 from accounts.services.auth.revocations import revoke
+from accounts.services.auth.sessions import CurrentSession, check_own_password, lock_session_owner
 from accounts.services.auth.visits import record_visit
 from common.database.transactions import atomic, prune, with_new_id
-from common.errors import Invalid, Unauthenticated
+from common.errors import Conflict, Invalid, Unauthenticated
 from common.http.revocation import family_member
 from common.ids import first_id_at
 from common.tokens import scopes
@@ -72,35 +73,52 @@ def create_grant(*, app: App, user: User | None, scope: str, code_digest: str = 
 
     The grant stores the session epoch that `user` had when the credentials were checked.
     """
-    token = secrets.token_urlsafe(32)
-    epoch = user.session_epoch if user else 0
-    other_grants = (
-        Grant.objects.filter(user=user) if user else Grant.objects.filter(user=None, app=app)
-    )
 
-    def write(id: int) -> None:
+    def write(id: int) -> str:
         with atomic("accounts"):
             if user:
                 permissions.use_account.check(User.objects.lock(user.id).get(user.id))
             if not App.objects.filter(id=app.id).update(was_used=True):
                 raise Unauthenticated(_("the app's registration has expired: register it again"))
-            other_grants.filter(epoch__lt=epoch).delete()
-            _revoke_grants(other_grants.order_by("-used_at")[MAX_GRANTS - 1 :])
-            Grant.objects.create(
-                id=id,
-                digest=digest_of(token),
-                app=app,
-                user=user,
-                epoch=epoch,
-                scope=scope,
-                used_at=timezone.now(),
-                code_digest=code_digest,
-            )
+            return _insert_grant(id, app=app, user=user, scope=scope, code_digest=code_digest)
 
-    with_new_id(write, model=Grant)
+    token = with_new_id(write, model=Grant)
     if user:
         record_visit(user)
     return token
+
+
+def make_bot_token(
+    current: CurrentSession,
+    *,
+    name: str,
+    scope: str,
+    key: str,
+    password: str | None,
+    ip_address: str,
+) -> str:
+    """Creates an app with one grant, and returns the token. Raises `Conflict` for a repeated key.
+
+    The app has no secret and no redirect URI, so it can never get another token.
+    """
+    check_own_password(
+        user_id=current.user_id, password=password, ip_address=ip_address, family=current.family
+    )
+    client_id = digest_of(f"{current.user_id} {key}")
+
+    def write(id: int) -> str:
+        with atomic("accounts"):
+            user = lock_session_owner(current)
+            if App.objects.filter(client_id=client_id).exists():
+                raise Conflict(
+                    _("this token was made already; if you missed it, remove it and make another")
+                )
+            app = App.objects.create(
+                id=id, client_id=client_id, name=name, redirect_uris=[], scope=scope
+            )
+            return _insert_grant(id, app=app, user=user, scope=scope)
+
+    return with_new_id(write, model=App)
 
 
 def open_app_session(token: str) -> tuple[Grant, str | None]:
@@ -138,14 +156,42 @@ def remove_app(*, user_id: int, app_id: int) -> None:
 
 
 def prune_apps() -> int:
-    """Deletes a batch of old registrations that never got a token. Returns their number."""
+    """Deletes a batch of old registrations that never got a token. Returns their number.
+
+    A bot's app is among them once its grant, which has the same id, is gone.
+    """
     before_id = first_id_at(timezone.now() - UNUSED_APP_LIFETIME)
-    return prune(App.objects.filter(was_used=False, id__lt=before_id), by="id")
+    has_grant = Exists(Grant.objects.filter(id=OuterRef("id")))
+    return prune(App.objects.filter(~has_grant, was_used=False, id__lt=before_id), by="id")
 
 
 def prune_app_codes() -> int:
     """Deletes a batch of expired codes. Returns their number."""
     return prune(AppCode.objects.filter(expires_at__lt=timezone.now()), by="expires_at")
+
+
+def _insert_grant(
+    id: int, *, app: App, user: User | None, scope: str, code_digest: str = ""
+) -> str:
+    """Makes room for a grant, inserts it, and returns its token. The caller locks the user."""
+    token = secrets.token_urlsafe(32)
+    epoch = user.session_epoch if user else 0
+    other_grants = (
+        Grant.objects.filter(user=user) if user else Grant.objects.filter(user=None, app=app)
+    )
+    other_grants.filter(epoch__lt=epoch).delete()
+    _revoke_grants(other_grants.order_by("-used_at")[MAX_GRANTS - 1 :])
+    Grant.objects.create(
+        id=id,
+        digest=digest_of(token),
+        app=app,
+        user=user,
+        epoch=epoch,
+        scope=scope,
+        used_at=timezone.now(),
+        code_digest=code_digest,
+    )
+    return token
 
 
 def _revoke_grants(grants: QuerySet[Grant]) -> None:

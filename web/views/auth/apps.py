@@ -1,4 +1,4 @@
-"""Third-party apps: the consent page, and the list of authorized apps."""
+"""Third-party apps: the consent page, the list of authorized apps, and tokens for bots."""
 
 from collections.abc import Sequence
 from functools import wraps
@@ -12,14 +12,17 @@ from django.utils.http import urlencode
 from django.utils.text import get_text_list
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
+from django.views.decorators.cache import never_cache
 
 from accounts import operations as accounts
+from common.idempotency import derive_form_key
 from common.languages import in_english
 from common.tokens.scopes import SUBJECTS, covers
-from web.identities import may_be_linked
+from web.identities import get_identity, may_be_linked
 from web.pages.decorators import View, page, signed_in
 from web.pages.errors import redirect_to_login
 from web.pages.rendering import render_page
+from web.pages.submitting import handle_form
 from web.visitors import Request, sign_out
 
 _CONSENT_PATH = "/oauth/authorize"
@@ -40,6 +43,12 @@ _BROAD_SCOPE_TEXTS = {
     "push": gettext_lazy(
         "Receive your notifications, with the beginning of each post or direct message"
     ),
+}
+# The choices for a bot's token, by their scopes.
+_BOT_CHOICES = {
+    "profile": _BROAD_SCOPE_TEXTS["profile"],
+    "write:statuses write:media": gettext_lazy("Write, edit and delete posts and direct messages"),
+    **{scope: _BROAD_SCOPE_TEXTS[scope] for scope in ("read", "follow", "write")},
 }
 # The endpoints of these scopes respond with whole tweets, which may be direct messages.
 _SCOPES_THAT_REVEAL_MESSAGES = (
@@ -113,6 +122,31 @@ def overview(request: Request) -> HttpResponse:
     ]
     site_url = request.build_absolute_uri("/")
     return render_page(request, "settings_apps.html", apps=apps, host=urlsplit(site_url).netloc)
+
+
+@never_cache
+@signed_in
+def make_token(request: Request) -> HttpResponse:
+    name, chosen = request.POST.get("name", ""), request.POST.getlist("scopes")
+
+    def save() -> HttpResponse:
+        response = accounts.make_bot_token(
+            name,
+            scopes=" ".join(chosen).split(),
+            key=derive_form_key(request.POST) or "",
+            password=request.POST.get("password"),
+        )
+        return render_page(request, "settings_token.html", name=name, token=response["token"])
+
+    return handle_form(
+        request,
+        "settings_token.html",
+        save,
+        name=name,
+        choices=_BOT_CHOICES,
+        chosen=chosen if request.method == "POST" else list(_BOT_CHOICES)[:2],
+        identity=get_identity(),
+    )
 
 
 @signed_in

@@ -30,6 +30,7 @@ def test_a_strangers_page_has_no_english(client: Client, path: str) -> None:
     [
         "/settings",
         "/settings/apps",
+        "/settings/apps/token",
         "/settings/auto-deletion",
         "/settings/auto-deletion?after_days=30&keep_pinned=on&keep_from_likes=5",
         "/settings/delete",

@@ -49,6 +49,11 @@ WAYS_IN: dict[str, dict[str, Callable[[Thief], bool] | None]] = {
         "oauth_server._generate_token": Thief.by_password_grant,
         "apps.register_by_app": None,
     },
+    "_insert_grant": {
+        "apps.create_grant": None,
+        "apps.make_bot_token": Thief.by_making_a_token,
+        "apps.write": None,  # the transaction of each
+    },
     "create_grant": {"oauth_server.issue_token": None},
     "create_authorization_response": {"oauth_server.decide": Thief.by_consent},
     "login": {

@@ -82,6 +82,10 @@ class Thief:
             in self.browser.post(authorize_url(self.registration), {"allow": ""})["Location"]
         )
 
+    def by_making_a_token(self) -> bool:
+        form = {"name": "Bot", "scopes": "read", "key": "1", "password": PASSWORD}
+        return 'id="token"' in self.browser.post("/settings/apps/token", form).text
+
     def by_earlier_consent(self) -> bool:
         uri = self.registration["redirect_uris"][0]
         return self._ask_oauth(

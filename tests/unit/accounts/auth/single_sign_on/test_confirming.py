@@ -45,6 +45,17 @@ def add_app(provider: SmallProvider, browser: Client) -> str:
     return next_code_of(key)
 
 
+def test_a_bots_token_needs_a_fresh_login(provider: SmallProvider, dora: Client) -> None:
+    path, form = "/settings/apps/token", {"name": "Bot", "scopes": "read", "key": "1"}
+    assert "Confirm with" in dora.get(path).text
+    assert dora.post(path, form).status_code == 422
+
+    provider.visit(dora, "confirm=1")
+
+    assert 'name="password"' not in dora.get(path).text
+    assert 'id="token"' in dora.post(path, form).text
+
+
 @pytest.mark.parametrize("path", EFFECTS)
 @pytest.mark.usefixtures("each_provider")
 def test_an_irreversible_action_needs_a_fresh_login(
