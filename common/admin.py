@@ -106,7 +106,7 @@ class LargeTableAdmin(admin.ModelAdmin):  # type: ignore[type-arg]
     def changelist_view(
         self, request: HttpRequest, extra_context: dict[str, Any] | None = None
     ) -> HttpResponse:
-        context = _name_page(self.opts.verbose_name_plural) | (extra_context or {})
+        context = {"title": capfirst(self.opts.verbose_name_plural)} | (extra_context or {})
         return super().changelist_view(request, context)
 
     def changeform_view(

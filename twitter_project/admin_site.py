@@ -31,7 +31,7 @@ from accounts.selectors.waiting import count_waiting
 from common.errors import ServiceError, TooMany, Unavailable
 from common.http.throttling import client_address
 from common.ids import parse_id
-from twitter_project import admin_index, admin_login
+from twitter_project import admin_activity, admin_index, admin_login
 from upkeep.health import read_health
 from upkeep.version import DATA_FORMAT, VERSION
 from web import zones
@@ -39,7 +39,7 @@ from web.identities import describe_provider
 
 _ZONE_COOKIE = "admin_zone"  # admin_zone.js sets it
 # On a phone, admin_lists.css shows each row of these lists as a card.
-_CARD_MODELS = ("application", "case", "invitation", "logentry", "user")
+_CARD_MODELS = ("announcement", "application", "case", "invitation", "logentry", "tweet", "user")
 # The list of recent actions translates the stored names of these models' rows.
 _MODELS_WITH_FIXED_NAMES = ("sitepage", "siteprofile")
 
@@ -170,6 +170,7 @@ class Site(AdminSite):
     def get_urls(self) -> list[Any]:
         notify = self.admin_view(import_string("accounts.admin.broadcasts.notify_everybody"))
         return [
+            path("activity/", self.admin_view(admin_activity.show_activity), name="activity"),
             path("notify/<str:tweet_id>/", notify, name="notify_everybody"),
             *super().get_urls(),
         ]

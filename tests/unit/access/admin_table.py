@@ -21,6 +21,8 @@ GET     /admin/jsi18n/                                      302     302    302  
 POST    /admin/jsi18n/                                      302     302    302    302        405
 GET     /admin/r/<content_type_id>/<object_id>/             302     302    302    302        404
 POST    /admin/r/<content_type_id>/<object_id>/             302     302    302    302        404
+GET     /admin/activity/                                    302     302    302    302        200
+POST    /admin/activity/                                    302     302    302    302        405
 GET     /admin/notify/<tweet_id>/                           302     302    302    302        404
 POST    /admin/notify/<tweet_id>/                           302     302    302    302        404
 GET     /admin/auth/group/                                  302     302    302    302        200
