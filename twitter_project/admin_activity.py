@@ -15,7 +15,7 @@ from tweets.selectors.activity import Week, list_weeks
 
 
 @require_safe
-def show_activity(request: HttpRequest) -> HttpResponse:
+def render_activity(request: HttpRequest) -> HttpResponse:
     if not cast(User, request.user).is_superuser:
         raise PermissionDenied
     weeks = list_weeks()

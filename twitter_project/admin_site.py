@@ -170,7 +170,7 @@ class Site(AdminSite):
     def get_urls(self) -> list[Any]:
         notify = self.admin_view(import_string("accounts.admin.broadcasts.notify_everybody"))
         return [
-            path("activity/", self.admin_view(admin_activity.show_activity), name="activity"),
+            path("activity/", self.admin_view(admin_activity.render_activity), name="activity"),
             path("notify/<str:tweet_id>/", notify, name="notify_everybody"),
             *super().get_urls(),
         ]
