@@ -31,6 +31,7 @@ def dump(keys: Mapping[str, str]) -> str:
 
 def check(stored: str) -> None:
     if stored and not _STORED.fullmatch(f"{stored} "):
+        # Only programs get this error.
         raise Malformed.of_field("emojis", f"must be at most {MAX_EMOJIS} short codes with keys")
 
 
