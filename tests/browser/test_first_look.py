@@ -112,6 +112,26 @@ def test_the_next_visit_has_a_line_below_the_new_posts(
     examine(bob, shots / "read-line")
 
 
+def test_a_glance_at_home_does_not_move_the_line(open_browser: OpenBrowser) -> None:
+    alice, bob = open_browser().register(), open_browser(viewport=PHONE).register()
+    post_form(bob.page, f"/@{alice.username}/follow")
+    post_form(
+        bob.page, "/home/position", form={"entry_id": alice.post("Old").get_attribute("data-id")}
+    )
+    for number in range(8):
+        post_form(alice.page, "/compose", form={"content": f"News {number}\n" * 4})
+    urls = []
+    bob.page.on("request", lambda request: urls.append(request.url))
+    bob.page.clock.install()
+    show_on_home(bob, "News 7")
+
+    bob.page.clock.run_for(10_000)
+    assert not [url for url in urls if url.endswith("/home/position")]
+    bob.page.locator(".read-line").scroll_into_view_if_needed()
+    with bob.page.expect_request("**/home/position"):
+        bob.page.clock.run_for(10_000)
+
+
 def show_on_home(visitor: Visitor, text: str) -> None:
     """Loads Home until the feed has received the post."""
 

@@ -46,5 +46,5 @@ STORAGE_SAMPLES = ["media.services.pruning.sample_files", "archives.services.pru
 # The folder for uploads in progress. None means the system's temporary folder, which may be in
 # memory.
 ARRIVING_UPLOADS_DIR: Path | None = None if S3_BUCKET and not _folder else MEDIA_ROOT
-DATA_UPLOAD_MAX_NUMBER_FILES = 10  # the composer without scripts has `MAX_PER_TWEET` file fields
+DATA_UPLOAD_MAX_NUMBER_FILES = 30  # a phone's share sheet may send more than a post can have
 FILE_UPLOAD_PERMISSIONS = 0o640

@@ -169,14 +169,6 @@ def resubmission_context(
     return context | {"poll": read_poll(form), "unshown": form.get("unshown", "")}
 
 
-def separate_autosave(prefilled: str) -> Json:
-    """Returns the context that gives a prefilled form its own autosave.
-
-    Otherwise the form would overwrite the text and audience that were autosaved on the home page.
-    """
-    return {"autosave": f"link-{sha256(prefilled.encode()).hexdigest()[:12]}", "is_stored": True}
-
-
 def fetch_defaults(request: Request) -> Defaults:
     try:
         return Defaults.of(accounts.get_account()["user"])

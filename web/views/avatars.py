@@ -20,7 +20,7 @@ _PUBLIC_HEADERS = {
 def default_avatar(request: HttpRequest, colour: str, initials: str) -> HttpResponse:
     from web.display.avatar_pngs import draw_avatar  # imported lazily, because it loads Pillow
 
-    if colour not in COLOURS or len(initials) > MAX_INITIALS:
+    if colour not in COLOURS or len(initials) > MAX_INITIALS or not initials.isprintable():
         raise Http404
     return HttpResponse(draw_avatar(colour, initials), "image/png", headers=_PUBLIC_HEADERS)
 

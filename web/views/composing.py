@@ -1,10 +1,11 @@
 """The views for writing a new tweet."""
 
 from functools import partial
+from hashlib import sha256
 from typing import Any
 
 from django.conf import settings
-from django.http import HttpResponse, JsonResponse
+from django.http import HttpResponse, JsonResponse, QueryDict
 from django.shortcuts import redirect
 from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
@@ -12,6 +13,7 @@ from django.utils.translation import gettext as _
 from common.errors import Invalid, NotFound, ServiceError, Unauthenticated
 from common.field_errors import name_field
 from common.http.multipart import takes_files
+from common.limits.media import MAX_PER_TWEET
 from common.text.length import MAX_CHARACTERS, measure
 from hydration.shapes import Json
 from media import operations as media
@@ -30,7 +32,6 @@ from web.forms.composer_form import (
     read_destination,
     read_post,
     resubmission_context,
-    separate_autosave,
 )
 from web.forms.unsent import LOST_FILES_FIELD, form_page
 from web.lookups import fetch_mentioned, search_recipients
@@ -49,16 +50,29 @@ _MAX_SUGGESTIONS = 6
 def compose(request: Request) -> HttpResponse:
     if request.method == "POST":
         return _post(request)
-    defaults = fetch_defaults(request)
     if form := request.saved_form:
-        context = resubmission_context(
-            request, form, uploading.list_attachments(form), defaults=defaults
-        )
-    else:
-        context = form_context(request, request.GET, defaults=defaults, may_be_gone=False)
-        context["is_refused"] = bool(context["refusal"])
-        if request.GET.keys() & FORM_FIELDS:
-            context |= separate_autosave(request.GET.urlencode())
+        defaults, attachments = fetch_defaults(request), uploading.list_attachments(form)
+        context = resubmission_context(request, form, attachments, defaults=defaults)
+        return _render_composer(request, context, defaults)
+    return render_prefilled(request, request.GET)
+
+
+def render_prefilled(request: Request, query: QueryDict) -> HttpResponse:
+    """Renders the composer with the values of a link, which may name the visitor's uploads."""
+    defaults = fetch_defaults(request)
+    context = form_context(request, query, defaults=defaults, may_be_gone=False)
+    context["is_refused"] = bool(context["refusal"])
+    if ids := query.getlist("media_id")[:MAX_PER_TWEET]:
+        context |= uploading.attachments_context(query, [{"id": id, "alt": ""} for id in ids])
+    # A form that a link has prefilled gets its own autosave key. Otherwise it would overwrite the
+    # text and audience that were autosaved on the home page.
+    if ids or query.keys() & FORM_FIELDS:
+        digest = sha256(query.urlencode().encode()).hexdigest()[:12]
+        context |= {"autosave": f"link-{digest}", "is_stored": True}
+    return _render_composer(request, context, defaults)
+
+
+def _render_composer(request: Request, context: Json, defaults: Defaults) -> HttpResponse:
     template = "compose_dialog.html" if is_partial(request) else "compose.html"
     response = render_page(request, template, **context)
     remember_defaults(response, defaults)

@@ -17,7 +17,7 @@ def members(request: Request) -> HttpResponse:
     query, cursor = request.GET.get("q", "").strip()[:_MAX_QUERY_LENGTH], request.GET.get("cursor")
     if query:
         listing = accounts.search_directory(query)
-        empty_text = _("Nobody has these words in their name or profile.")
+        empty_text = _("No name and no profile has all of these words.")
     else:
         listing = accounts.list_directory_by_name(cursor=cursor, limit=MAX_LIMIT)
         empty_text = _("Nobody here wants to be listed.")

@@ -57,7 +57,7 @@ def download(row: Download, fetcher: Fetcher) -> Task[None]:
             must_wait = True
             continue
         emojis.upload(image, key=key, host=actor.host)
-        if not policies.accepts_media(*actor.hosts):  # a new rule may have missed this upload
+        if not policies.accepts_media(actor.host):  # a new rule may have missed this upload
             emojis.evict([actor.host])
             raise Dropped("not_permitted")
     if must_wait:

@@ -43,19 +43,16 @@ def apply_rules(actors: Collection[Actor]) -> None:
         if is_stale and kinds[actor.id] != "suspend":
             refresh_queue.queue_avatar(actor)
     _hide_emojis(actors, changed_ids, host_policies)
-    rejected_actors = [actor for actor in actors if _rejects_media(actor, host_policies)]
-    remote_images.evict([actor.id for actor in rejected_actors])
-    emojis.evict({actor.host for actor in rejected_actors})
+    remote_images.evict([actor.id for actor in actors if _rejects_media(actor, host_policies)])
+    emojis.evict({actor.host for actor in actors if host_policies[actor.host].rejects_media})
 
 
 def _hide_emojis(
     actors: Collection[Actor], changed_ids: Collection[int], host_policies: Mapping[str, Policy]
 ) -> None:
-    suspended_hosts = {
-        actor.host
-        for actor in actors
-        if any(host_policies[host].severity == Severity.SUSPEND for host in actor.hosts)
-    }
+    """All people of a host share its emoji, so the rules for their other domains do not count."""
+    hosts = {actor.host for actor in actors}
+    suspended_hosts = {host for host in hosts if host_policies[host].severity == Severity.SUSPEND}
     emojis.set_hidden(suspended_hosts, is_hidden=True)
     changed_hosts = {actor.host for actor in actors if actor.id in changed_ids}
     emojis.set_hidden(changed_hosts - suspended_hosts, is_hidden=False)

@@ -117,7 +117,7 @@ def test_members_finds_only_the_people_whom_it_lists(settings, coach, alice, bob
 
     assert 'href="/@kim"' in browser.get("/members?q=oboe").text
     assert 'href="/@kim"' in browser.get("/members?q=kim").text
-    assert "Nobody has these words" in browser.get("/members?q=bob").text
+    assert "No name and no profile" in browser.get("/members?q=bob").text
     assert browser.get("/members?q=" + "x" * 500).status_code == 200
     assert client.get("/members?q=oboe").status_code == 302
 

@@ -57,6 +57,19 @@ def test_the_line_outlasts_its_post(alice: User, bob: User, visit: Visit, drain:
     assert list_items(visit(bob).get("/home").text) == ["2", LINE, "0"]
 
 
+def test_the_tab_following_neither_shows_nor_moves_the_line(
+    alice: User, bob: User, visit: Visit, drain: Drain, settings: Settings
+) -> None:
+    settings.MEMBERS_ONLY = True
+    save_position(user_id=bob.id, entry_id=post(alice, 2)[0])
+    drain()
+
+    page = visit(bob).get("/home?tab=following").text
+
+    assert list_items(page) == ["1", "0"]
+    assert "read_position" not in page
+
+
 def test_an_own_post_is_no_news(bob: User, visit: Visit, drain: Drain) -> None:
     save_position(user_id=bob.id, entry_id=post(bob, 2)[0])
     drain()

@@ -35,11 +35,13 @@ def make_photo() -> SimpleUploadedFile:
         ({"text": "</textarea><b>Hi"}, "</textarea><b>Hi"),
         ({"title": "News", "text": "Look", "url": URL}, f"News\nLook\n{URL}"),
         ({"title": "News", "text": f"News {URL}", "url": URL}, f"News {URL}"),
+        ({"text": f"{URL}bc", "url": URL}, f"{URL}bc\n{URL}"),
+        ({"text": "雪" * 900}, "雪" * 900),
         ({}, ""),
     ],
 )
 def test_a_link_fills_the_composer(alice: User, visit: Visit, query: dict, text: str) -> None:
-    page = visit(alice).get("/share", query).text
+    page = visit(alice).get("/share", query, follow=True).text
 
     assert read_text(page) == text
     assert 'data-autosave="link-' in page  # the text on Home is kept
@@ -52,7 +54,7 @@ def test_photos_are_attached_and_nothing_is_posted(alice: User, visit: Visit) ->
     files = [make_photo(), SimpleUploadedFile("broken.jpg", b"\0\1\2"), make_photo()]
     form = {names["text"]: "At the lake", names["files"][0]["name"]: files}
 
-    page = client.post(target["action"], form, headers=FROM_SHARE_SHEET).text
+    page = client.post(target["action"], form, headers=FROM_SHARE_SHEET, follow=True).text
 
     assert read_text(page) == "At the lake"
     assert "“broken.jpg”" in page
@@ -60,6 +62,23 @@ def test_photos_are_attached_and_nothing_is_posted(alice: User, visit: Visit) ->
     ids = re.findall(r'name="media_id" value="(\d+)"', page)
     client.post("/compose", {"content": "At the lake", "media_id": ids, "media_alt": ["", ""]})
     assert len(json.loads(Tweet.objects.get().media)) == 2
+
+
+def test_a_reload_keeps_the_text_and_the_first_ten_photos(alice: User, visit: Visit) -> None:
+    client, form = visit(alice), {"text": "At the lake", "files": [make_photo() for _ in range(11)]}
+    url = client.post("/share", form, headers=FROM_SHARE_SHEET)["Location"]
+    assert "Only the first 10 pictures" in client.get(url).text
+
+    page = client.get(url).text
+
+    assert (read_text(page), page.count('name="media_id"')) == ("At the lake", 10)
+
+
+def test_a_link_shows_no_upload_of_somebody_else(alice: User, bob: User, visit: Visit) -> None:
+    url = visit(alice).post("/share", {"files": make_photo()}, headers=FROM_SHARE_SHEET)["Location"]
+
+    assert "/media/files/" in visit(alice).get(url).text
+    assert "/media/files/" not in visit(bob).get(f"{url}&media_id=x").text
 
 
 def test_another_site_cannot_upload(alice: User, visit: Visit) -> None:
@@ -77,7 +96,7 @@ def test_the_text_outlasts_a_log_in(alice: User, visit: Visit, has_photo: bool) 
     client = visit(alice)
     client.cookies["unsent"] = response.cookies["unsent"].value
 
-    page = client.get("/share").text
+    page = client.get("/share", follow=True).text
 
     assert unescape(response["Location"]).replace("%2F", "/") == "/login?next=/share"
     assert read_text(page) == "At the lake"

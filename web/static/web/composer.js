@@ -63,7 +63,7 @@ function saveForm(form, key) {
 
 function showPostedTweet(form, xhr) {
   const [card, url] = [xhr.responseText, xhr.getResponseHeader("X-Posted")];
-  if (/^\/(compose|share)/.test(location.pathname)) return location.assign(url); // this page has only the form
+  if (location.pathname === "/compose") return location.assign(url); // this page has only the form
   if (form.elements.reply) import("./new_replies.js").then(({ showOwnReply }) => showOwnReply(card), () => {});
   if (url.startsWith("/messages/")) return toast(gettext("Sent"), { link: url, label: gettext("Open the chat") });
   if (!form.elements.reply && document.querySelector("[data-live]")?.dataset.live === "home") {
@@ -76,7 +76,7 @@ function showPostedTweet(form, xhr) {
 
 // Of the draft's buttons, only "Save draft" stays on the page.
 function leaveDraft(url) {
-  if (/^\/(compose|share|drafts)/.test(location.pathname)) location.replace(url);
+  if (/^\/(compose|drafts)/.test(location.pathname)) location.replace(url);
   else if (url === "/drafts") toast(gettext("Draft saved"), { link: url, label: gettext("View") });
   else location.assign(url);
 }

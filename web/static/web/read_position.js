@@ -1,15 +1,23 @@
-// Saves the newest entry on Home as read, once the page has been in view for a while.
+// Saves the newest entry on Home as read, once the visitor has scrolled past the new ones, or past a page of them.
 import { pageHeaders, request } from "./requests.js";
 
-const INTERVAL_MS = 5000;
+const INTERVAL_MS = 3000;
+const PAGE_SIZE = 20;
 
+const entryOf = ({ id }) => BigInt(id.slice(1));
 let savedId = BigInt(document.getElementById("feed").dataset.read);
 
+function hasSeenNews(cards) {
+  const end = document.querySelector(".read-line") ?? cards.find((card) => entryOf(card) <= savedId) ?? cards[PAGE_SIZE] ?? cards[cards.length - 1];
+  return !savedId || end.getBoundingClientRect().top < innerHeight;
+}
+
 setInterval(() => {
+  const cards = [...document.querySelectorAll('#feed .tweet[id^="t"]')];
   // The visitor's new post joins the page at once, ahead of others that are still to be loaded.
-  const cards = document.querySelectorAll(`#feed .tweet:not([data-people^="${pageHeaders["X-Visitor"]} "])`);
-  const newestId = [...cards].map(({ id }) => BigInt(id.slice(1))).reduce((a, b) => (a > b ? a : b), savedId);
-  if (document.hidden || !navigator.onLine || newestId === savedId) return;
+  const othersCards = cards.filter(({ dataset }) => !dataset.people?.startsWith(`${pageHeaders["X-Visitor"]} `));
+  const newestId = othersCards.map(entryOf).reduce((a, b) => (a > b ? a : b), savedId);
+  if (document.hidden || !navigator.onLine || newestId === savedId || !hasSeenNews(cards)) return;
   savedId = newestId;
   request("/home/position", { method: "POST", body: new URLSearchParams({ entry_id: newestId }) }).catch(() => {});
 }, INTERVAL_MS);

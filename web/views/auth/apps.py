@@ -47,7 +47,9 @@ _BROAD_SCOPE_TEXTS = {
 # The choices for a bot's token, by their scopes.
 _BOT_CHOICES = {
     "profile": _BROAD_SCOPE_TEXTS["profile"],
-    "write:statuses write:media": gettext_lazy("Write, edit and delete posts and direct messages"),
+    "write:statuses write:media": gettext_lazy(
+        "Write, edit and delete posts and direct messages, and read those that this involves"
+    ),
     **{scope: _BROAD_SCOPE_TEXTS[scope] for scope in ("read", "follow", "write")},
 }
 # The endpoints of these scopes respond with whole tweets, which may be direct messages.

@@ -53,7 +53,9 @@ def test_a_letter_that_the_font_lacks_gives_the_colour_alone(name: str, has_lett
     assert bool(count_white_pixels(default_avatar_path(1, name))) is has_letters
 
 
-@pytest.mark.parametrize("file", ["123456-AB.png", f"{COLOURS[0]}-ABC.png", "1.png"])
+@pytest.mark.parametrize(
+    "file", ["123456-AB.png", "b04a4a-ABC.png", "b04a4a-A%0A.png", "b04a4a-%00.png", "1.png"]
+)
 def test_only_the_sites_colours_and_two_letters_are_drawn(db: None, file: str) -> None:
     assert Client().get(f"/avatars/{file}").status_code == 404
 
