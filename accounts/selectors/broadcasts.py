@@ -16,10 +16,13 @@ REMINDER_GAP = timedelta(hours=24)  # after the post's last notification
 
 def select_members(author_id: int, group_id: int | None = None) -> QuerySet[User]:
     """Selects the members of the group, or else of the site, without the author."""
-    members: QuerySet[User] = User.objects.members().exclude(id=author_id)
-    if group_id:
-        members = members.filter(id__in=Membership.objects.filter(group=group_id).values("user_id"))
-    return members
+    return narrow_to_group(User.objects.members().exclude(id=author_id), group_id)
+
+
+def narrow_to_group(users: QuerySet[User], group_id: int | None) -> QuerySet[User]:
+    if not group_id:
+        return users
+    return users.filter(id__in=Membership.objects.filter(group=group_id).values("user_id"))
 
 
 def select_notified(author_id: int, group_id: int | None = None) -> QuerySet[User]:

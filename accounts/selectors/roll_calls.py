@@ -8,7 +8,7 @@ from django.utils import timezone
 
 from accounts import permissions
 from accounts.models import Broadcast, Membership, User
-from accounts.selectors.broadcasts import REMINDER_GAP, select_members
+from accounts.selectors.broadcasts import REMINDER_GAP, narrow_to_group, select_members
 from accounts.selectors.people import without_blocked
 from common.errors import no_such
 from common.limits.counts import MAX_REMINDERS
@@ -62,9 +62,7 @@ def find_next_step(call: RollCall) -> Literal["notify", "wait", "remind"] | None
 
 def select_named(viewer_id: int, group_id: int | None = None) -> QuerySet[User]:
     """Selects the people whose names the viewer may see, among a group's members if it is given."""
-    users = User.objects.active().local()
-    if group_id:
-        users = users.filter(id__in=Membership.objects.filter(group=group_id).values("user_id"))
+    users = narrow_to_group(User.objects.active().local(), group_id)
     return without_blocked(users, side="id", viewer_id=viewer_id)
 
 

@@ -82,7 +82,8 @@ def count_reach(tweet: tweets.Tweet, *, is_reminder: bool) -> dict[str, int]:
 
 
 def _require_somebody_missing(tweet: tweets.Tweet) -> None:
-    if not count_reach(tweet, is_reminder=True)["num_notified"]:
+    ids = select_notified(tweet.user_id, tweet.group_id).values_list("id", flat=True)
+    if set(ids) <= _find_voter_ids(tweet.id):
         raise Conflict(_("everybody whom a reminder would reach has answered"))
 
 

@@ -11,7 +11,8 @@ from django_otp.plugins.otp_totp.models import TOTPDevice
 from accounts.models import Login, Passkey, User
 from tests.support.features.factors import code_of
 from tests.unit.access import permission_table
-from tests.unit.access.test_permissions import Scenario, answers, rows
+from tests.unit.access.scenario import Scenario
+from tests.unit.access.test_permissions import answers, rows
 
 NEW_APP_KEY = b"the key of a new app"
 

@@ -10,7 +10,8 @@ from pytest_django import Settings
 from accounts.models import Login
 from accounts.oidc.claims import Claims
 from accounts.services.auth.identities import add_identity
-from tests.unit.access.test_permissions import Scenario, answers, rows
+from tests.unit.access.scenario import Scenario
+from tests.unit.access.test_permissions import answers, rows
 
 pytestmark = pytest.mark.usefixtures("db")
 

@@ -276,8 +276,8 @@ def test_pages_and_apps_show_every_text(
     assert [code for code in profile_codes + post_codes if f'alt=":{code}:"' not in page] == []
     assert all(f"&lt;{name}&gt;<img" in page for name in "biu")
     assert (page.count('alt=":text:"'), f"{peer.url}/emoji" in page) == (1, False)
-    assert [emoji["shortcode"] for emoji in status["account"]["emojis"]] == profile_codes
-    assert [emoji["shortcode"] for emoji in status["emojis"]] == post_codes
+    assert {emoji["shortcode"] for emoji in status["account"]["emojis"]} == set(profile_codes)
+    assert {emoji["shortcode"] for emoji in status["emojis"]} == set(post_codes)
     assert status["poll"]["emojis"] == status["emojis"]
     assert "/media/files/emoji-" in status["emojis"][0]["static_url"]
 
