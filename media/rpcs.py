@@ -27,9 +27,6 @@ from media.models import State
 from media.services import bans, claims, evicting, importing, logos, remote_uploads
 from media.services import emojis as emoji_images
 
-emojis.evict_some.implement(emoji_images.evict_some)
-emojis.renew.implement(emoji_images.renew)
-emojis.set_hidden.implement(emoji_images.set_hidden)
 media.render_logo.implement(logos.render_logo)
 own_data.get_file_keys.implement(selectors.find_file_keys)
 remote_images.evict_some.implement(evicting.evict_of_users)
@@ -102,6 +99,24 @@ def upload_image(wanted_image: WantedImage, image: bytes = b"", *, user_id: int)
     if result.media_id and any(wanted_image.focus):
         remote_uploads.set_focus(result.media_id, *wanted_image.focus)
     return result
+
+
+@emojis.renew.implement
+def renew_emojis(keys: Collection[str]) -> set[str]:
+    check_no_nul("keys", keys)
+    return emoji_images.renew(keys)
+
+
+@emojis.set_hidden.implement
+def set_emojis_hidden(hosts: Collection[str], *, is_hidden: bool) -> None:
+    check_no_nul("hosts", hosts)
+    emoji_images.set_hidden(hosts, is_hidden=is_hidden)
+
+
+@emojis.evict_some.implement
+def evict_emojis(hosts: Collection[str]) -> list[int]:
+    check_no_nul("hosts", hosts)
+    return emoji_images.evict_some(hosts)
 
 
 @emojis.upload.implement

@@ -35,6 +35,7 @@ def find_losses(site: Site, before: Sequence[Read], *, format: int) -> list[str]
         if not is_app(name):
             site.log_in(name)
     before = [_without_messages(site, old, _MESSAGE_COUNTS.get(format, {})) for old in before]
+    before = list(map(_with_unindexable_people, before))
     if format == 4:
         before = [correct_notifications(site, correct_statuses(old, format)) for old in before]
     losses = []
@@ -92,6 +93,17 @@ def _without_messages(site: Site, old: Read, message_counts: Mapping[str, int]) 
             user["num_tweets"] -= message_counts[name]
             path = f"/users/{name}"
             wait_until(lambda: site.do("", "GET", path)["user"]["num_tweets"] == user["num_tweets"])
+        return user
+
+    return old._replace(body=json.loads(json.dumps(old.body), object_hook=correct))
+
+
+def _with_unindexable_people(old: Read) -> Read:
+    """Up to format 7, no remote post was searched, but no remote person had `hides_from_search`."""
+
+    def correct(user: Any) -> Any:
+        if "hides_from_search" in user and "@" in user.get("username", ""):
+            user["hides_from_search"] = True
         return user
 
     return old._replace(body=json.loads(json.dumps(old.body), object_hook=correct))

@@ -37,10 +37,10 @@ _KIND_OF = {word: kind for kind, words in _KINDS.items() for word in words.split
 # No step creates these things, or they have no post. Their routes are requested with the id 1.
 _WITHOUT_POSTS = """
 action action_id announcement announcement_id announcements app_id app_label application chat_id
-code content_type_id conversation_id conversations digest domain extension featured_tags filter_id
-filters follow follow_requests following_id group hiddentrend hiddentrendingtweet invitation job_id
-keywords kind list_id logentry lookup_id passkey_id path quote_id refuseddomain request_id requests
-session_id side sitepage siteprofile subject_id suggestions topic unknown url
+code colour content_type_id conversation_id conversations digest domain extension featured_tags
+filter_id filters follow follow_requests following_id group hiddentrend hiddentrendingtweet initials
+invitation job_id keywords kind list_id logentry lookup_id passkey_id path quote_id refuseddomain
+request_id requests session_id side sitepage siteprofile subject_id suggestions topic unknown url
 """
 _EXCUSED = {
     "media/files/": "a file's URL is itself a secret, which is looked for in all responses",

@@ -29,7 +29,7 @@ async function openDialog(url) {
   const response = await request(url, { signal }).catch(() => {});
   const html = await response?.text().catch(() => {});
   const forms = await formsLoad;
-  const isReady = forms && (!html?.includes('class="counter"') || (await composer));
+  const isReady = forms && (!html?.includes('class="counter') || (await composer));
   if (signal.aborted) return;
   if (html && isReady && response.ok && !response.redirected) return forms.fill(html, earlyField);
   await closeDialog();
