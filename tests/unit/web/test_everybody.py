@@ -107,7 +107,7 @@ def test_paging_repeats_and_skips_nothing_while_posts_arrive(visit, drain, alice
     assert ids == [posts[1].id, *(post.id for post in reversed(posts) if post != posts[1])]
 
 
-def test_a_page_costs_one_query_more_than_following(
+def test_a_page_costs_one_query_more_than_following_and_one_for_its_line(
     visit, drain, alice, bob, django_assert_max_num_queries
 ):
     accounts.follow(follower_id=bob.id, following_id=alice.id)
@@ -119,7 +119,7 @@ def test_a_page_costs_one_query_more_than_following(
 
     with django_assert_max_num_queries(10) as of_following:
         browser.get("/home?tab=following")
-    with django_assert_max_num_queries(len(of_following) + 1):
+    with django_assert_max_num_queries(len(of_following) + 2):
         browser.get("/home?tab=everybody")
 
 
