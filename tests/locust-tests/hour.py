@@ -147,7 +147,9 @@ class Browser(Member):
     @task(383)
     def open_home(self) -> None:
         page = self.open("/home", "home")
-        if posts := re.findall(r'class="when" href="/@([\w-]+)/(\d+)"', page):
+        # Other members open these posts, so leave out those with a narrower audience.
+        cards = "".join(card for card in page.split("<article") if 'class="audience"' not in card)
+        if posts := re.findall(r'class="when" href="/@([\w-]+)/(\d+)"', cards):
             Browser.posts = posts
         # As web/static/web/read_position.js does.
         newest_id = max(map(int, re.findall(r' id="t(\d+)"', page)), default=0)
