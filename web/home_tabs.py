@@ -4,7 +4,7 @@ from django.conf import settings
 from django.http import HttpResponse
 
 from web.cookies import COOKIE_LIFETIME
-from web.pages.rendering import is_partial
+from web.pages.rendering import is_partial, pin_to_next_page
 from web.visitors import Request
 
 EVERYBODY, FOLLOWING = "everybody", "following"
@@ -22,9 +22,7 @@ def choose(request: Request) -> str:
 def pin(request: Request, tab: str) -> None:
     """Adds the tab to the next page's URL, because another window may change the cookie."""
     if tab:
-        query = request.GET.copy()
-        query["tab"] = tab
-        request.GET = query  # type: ignore[assignment]  # the stubs want an immutable one
+        pin_to_next_page(request, "tab", tab)
 
 
 def remember(request: Request, response: HttpResponse, tab: str) -> None:

@@ -3,6 +3,7 @@
 from accounts import operations as accounts
 from common.errors import OUTAGES, Unavailable
 from common.ids import parse_id
+from web.pages.rendering import pin_to_next_page
 from web.visitors import Request
 
 _PARAMETER = "read"
@@ -24,6 +25,4 @@ def find(request: Request, *, is_first_page: bool) -> int | None:
 
 def pin(request: Request, entry_id: int | None) -> None:
     """Sets the position in the next page's URL, or with None removes it."""
-    query = request.GET.copy()
-    query.setlist(_PARAMETER, [str(entry_id)] if entry_id else [])
-    request.GET = query  # type: ignore[assignment]  # the stubs want an immutable one
+    pin_to_next_page(request, _PARAMETER, str(entry_id) if entry_id else None)

@@ -119,6 +119,13 @@ def render_list(
     return render_page(request, template_name, next_url=next_url, **context)
 
 
+def pin_to_next_page(request: Request, name: str, value: str | None) -> None:
+    """Sets a parameter in the URL that `render_list` gives the next page, or removes it."""
+    query = request.GET.copy()
+    query.setlist(name, [value] if value else [])
+    request.GET = query  # type: ignore[assignment]  # the stubs want an immutable one
+
+
 def is_partial(request: HttpRequest) -> bool:
     """Returns whether a script asks for a partial, which is a fragment of a page."""
     return request.META.get("HTTP_HX_REQUEST") == "true"

@@ -10,6 +10,7 @@ from PIL import Image
 from accounts.models import User
 from accounts.services import update_profile
 from common.default_avatars import COLOURS, choose_colour, default_avatar_path
+from common.site.palette import contrast
 from tests.support.fixture_types import Drain
 
 
@@ -62,9 +63,7 @@ def test_only_the_sites_colours_and_two_letters_are_drawn(db: None, file: str) -
 
 @pytest.mark.parametrize("colour", COLOURS)
 def test_white_letters_have_enough_contrast(colour: str) -> None:
-    red, green, blue = (((value / 255 + 0.055) / 1.055) ** 2.4 for value in bytes.fromhex(colour))
-
-    assert 1.05 / (0.2126 * red + 0.7152 * green + 0.0722 * blue + 0.05) >= 4.5
+    assert contrast(f"#{colour}", "#ffffff") >= 4.5
 
 
 def test_ids_that_end_in_zero_bits_get_all_colours() -> None:
